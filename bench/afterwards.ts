@@ -3,7 +3,7 @@ import { findDrift } from '#modules/portal/overview'
 import {
   catchUp,
   type Context,
-  handOver,
+  uploadAudit,
   openPool,
   type Pool,
   type Projection,
@@ -163,7 +163,7 @@ async function duties(pool: Pool, projections: readonly Projection[]): Promise<F
 }
 
 async function audit(pool: Pool, witness: Witness): Promise<Finding> {
-  await handOver(pool, witness)
+  await uploadAudit(pool, witness)
   const { checked, findings } = await verifyAudit(pool, witness)
   return { question: 'audit rows that are not as they were witnessed', looked: checked, wrong: findings.length }
 }

@@ -7,7 +7,7 @@ import { agencies, agencyId } from '#modules/directory/agencies'
 import { type EntryRow, newKey, sealAnswers, sealPacked } from '#modules/core/cases'
 import { type Context, makeToken, openPool, readSecrets, type Services, sql, transact } from '#platform'
 import type { Answers } from '#procedures'
-import { checkCharacter, count, everywhere } from '#rules'
+import { checkCharacter, count, nationalDefault } from '#rules'
 import type { Place } from './place.ts'
 import { inBulk } from './province.ts'
 
@@ -105,7 +105,7 @@ async function addCases(ctx: Context, keys: Province['keys'], cases: number): Pr
   const counties = [...Map.groupBy(served, ({ code }) => code.slice(0, 6)).values()]
   const secret = '0'.repeat(26)
   const receipt = [keys.secrets.seal(secret), keys.secrets.lookup('case', secret)]
-  const province = { keys, counties, receipt, now, packedUntil: dayAt(now - count('CASE-PACKED', 'days', everywhere) * day) }
+  const province = { keys, counties, receipt, now, packedUntil: dayAt(now - count('CASE-PACKED', 'days', nationalDefault) * day) }
   for (let from = 0; from < cases; from += atOnce) {
     const written = Object.fromEntries(Object.keys(columns).map((table) => [table, [] as unknown[][]])) as Written
     for (let n = from; n < Math.min(cases, from + atOnce); n += 1)

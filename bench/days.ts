@@ -13,7 +13,7 @@ const { values, positionals } = parseArgs({
   options: { only: { type: 'string', default: '' }, project: { type: 'string', multiple: true, default: ['stories', 'pages'] } },
   allowPositionals: true,
 })
-const home = fileURLToPath(new URL('..', import.meta.url))
+const projectRoot = fileURLToPath(new URL('..', import.meta.url))
 const year = new Date().getFullYear()
 
 /** The next time it is this, in Asia/Shanghai. @param of the day in a year, or undefined where the year has none */
@@ -52,7 +52,7 @@ for (const [name, moment] of days.filter(([title]) => title.includes(values.only
       '--reporter=dot',
       ...positionals,
     ],
-    { cwd: home, stdio: 'inherit', env: { ...process.env, CLOCK: moment.toISOString() } },
+    { cwd: projectRoot, stdio: 'inherit', env: { ...process.env, CLOCK: moment.toISOString() } },
   )
   if (status !== 0) red.push(`${name}: ${day}`)
 }

@@ -1,5 +1,5 @@
 /** Reports through the real routing and the real machine. Only the people are invented: they know the true owner, and the routing never sees it. */
-import { Dice } from '#rules'
+import { SeededRandom } from '#rules'
 import { after, type Answers, type Life, machineStep, refusalOf, stateOf, waitsFor } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { categories, isBarred, route, type Unit, units, usualBook } from '#procedures/reports'
@@ -46,7 +46,7 @@ const opened: Life = {
 }
 
 /** One report until it is fixed. `final` and `contested` are brought as in server/modules/public-services/reports/steps.ts. */
-function live(dice: Dice, odds: typeof assumed) {
+function live(dice: SeededRandom, odds: typeof assumed) {
   const defined = findProcedure('report')
   if (defined === undefined) throw new Error('no procedure for reports')
   const chance = (percent: number) => dice.permille(percent * 10)
@@ -102,7 +102,7 @@ function live(dice: Dice, odds: typeof assumed) {
 /** @param count reports as assumed; a tenth of it for each other row @returns Markdown */
 export function simulateHandovers(count: number): string {
   const rows = varied.map(([name, other], n) => {
-    const [dice, odds] = [new Dice('hand-overs'), { ...assumed, ...other }]
+    const [dice, odds] = [new SeededRandom('hand-overs'), { ...assumed, ...other }]
     const lives = Array.from({ length: n === 0 ? count : count / 10 }, () => live(dice, odds))
     const share = (is: (one: (typeof lives)[number]) => boolean) => `${((100 * lives.filter(is).length) / lives.length).toFixed(1)} %`
     return [

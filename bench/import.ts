@@ -39,16 +39,16 @@ interface Installation {
 async function setUp({ dataDir, url }: Place): Promise<Omit<Installation, 'server'>> {
   readKeys(undefined, dataDir)
   const environment = { DATA_DIR: dataDir, MEMORY_DIR: dataDir, KEY_FILE: keyFileOf(undefined, dataDir), DATABASE_URL: url, DEMO: '0' }
-  const house = await openYigongli(readConfig({ ...environment, LOG_LEVEL: 'error' }), url)
-  const { identity } = house.services
+  const app = await openYigongli(readConfig({ ...environment, LOG_LEVEL: 'error' }), url)
+  const { identity } = app.services
   const topId = randomUUID()
-  return transact(house.jobsPool, async (ctx) => {
+  return transact(app.jobsPool, async (ctx) => {
     await putAreas(ctx)
     const names = { nameFull: '中共金平县委员会', name: topName, shortName: topName }
     const place = { parentId: null, path: pathUnder('', topId), county: '532530', areaCode: '532530000000' }
     const sort = { kind: 'LOCAL_COMMITTEE', sector: 'GOV', unitSituation: 'SAME_AS_SUPERIOR' } as const
     await addOrganisations(ctx, [{ id: topId, ...names, ...place, ...sort, units: [], establishedOn: '1954-01-01' }])
-    await agencies.seed?.(ctx, house.services)
+    await agencies.seed?.(ctx, app.services)
     async function signIn(role: 'ORG_DEPARTMENT' | 'SECURITY_ADMIN', name: string, phone: string): Promise<Headers> {
       const [postId, deviceId] = [randomUUID(), randomUUID()]
       const accountId = await identity.ensureAccount(ctx, { id: randomUUID(), name, phone, subjectId: null })
@@ -58,7 +58,7 @@ async function setUp({ dataDir, url }: Place): Promise<Omit<Installation, 'serve
     }
     const importer = await signIn('ORG_DEPARTMENT', '杨志强', '19900000001')
     return { topId, importer, approver: await signIn('SECURITY_ADMIN', '白云芬', '19900000002') }
-  }).finally(() => house.close())
+  }).finally(() => app.close())
 }
 
 async function withInstallation<T>(work: (installation: Installation) => Promise<T>): Promise<T> {

@@ -8,7 +8,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import manifest from '../package.json' with { type: 'json' }
 import { keyFileOf, readKeys } from '#platform'
-import { faces } from '../server/staticPages.ts'
+import { webApps } from '../server/staticPages.ts'
 
 export interface Running {
   port: number
@@ -63,7 +63,7 @@ export function memoryOf({ process: child }: Running): number {
 
 async function emptyPages(dataDir: string): Promise<string> {
   const dist = join(dataDir, 'pages')
-  for (const face of faces) {
+  for (const face of webApps) {
     await mkdir(join(dist, face), { recursive: true })
     await writeFile(join(dist, face, 'index.html'), '<!doctype html>')
   }

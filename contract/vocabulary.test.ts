@@ -15,11 +15,13 @@ import { innerOperations } from './intranet.ts'
 import { gatheringStates } from './party-life/meetings.ts'
 import type { Vocabulary } from './vocabulary.ts'
 
-const home = fileURLToPath(new URL('..', import.meta.url))
+const projectRoot = fileURLToPath(new URL('..', import.meta.url))
 const isVocabulary = (value: unknown): value is Vocabulary => Array.isArray(value) && 'words' in value
 
-const files = readdirSync(join(home, 'contract'), { recursive: true, encoding: 'utf8' }).filter((file) => /(?<!\.test)\.ts$/.test(file))
-const exported = await Promise.all(files.map((file) => import(join(home, 'contract', file)) as Promise<object>))
+const files = readdirSync(join(projectRoot, 'contract'), { recursive: true, encoding: 'utf8' }).filter((file) =>
+  /(?<!\.test)\.ts$/.test(file),
+)
+const exported = await Promise.all(files.map((file) => import(join(projectRoot, 'contract', file)) as Promise<object>))
 const vocabularies = new Map(
   exported.flatMap((file) => Object.entries(file).filter((entry): entry is [string, Vocabulary] => isVocabulary(entry[1]))),
 )
@@ -99,7 +101,7 @@ test('every value has words in both languages', () => {
 
 test('no second list says the same words', () => {
   const sources = ['rules', 'server', 'web', 'procedures']
-    .flatMap((part) => readdirSync(join(home, part), { recursive: true, encoding: 'utf8' }).map((path) => join(part, path)))
+    .flatMap((part) => readdirSync(join(projectRoot, part), { recursive: true, encoding: 'utf8' }).map((path) => join(part, path)))
     .filter(
       (path) =>
         /\.(tsx?|json)$/.test(path) &&
@@ -109,7 +111,7 @@ test('no second list says the same words', () => {
     )
   expect(sources.length).toBeGreaterThan(500)
   const wrong = sources.flatMap((path) => {
-    const text = readFileSync(join(home, path), 'utf8')
+    const text = readFileSync(join(projectRoot, path), 'utf8')
     const said = [...text.matchAll(/(?<![\w.])["']?([A-Z][A-Z_]+)["']?: (?:\{ zh: )?["']([^"']+)["']/g)].map(
       ([, value, word]) => `${value} ${word}`,
     )

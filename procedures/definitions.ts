@@ -1,6 +1,6 @@
 /** The second door, for the server: every definition of the house, checked and ready to run. It brings the CEL library, which no phone carries. */
 import { innerRoles, type Role } from '#contract/roles'
-import type { Carried } from './engine/compiledCondition.ts'
+import type { CompiledCondition } from './engine/compiledCondition.ts'
 import { coBuilding } from './community/coBuilding.ts'
 import { project } from './community/project.ts'
 import { projectSay, topicSay } from './community/say.ts'
@@ -121,14 +121,14 @@ export const written: readonly Procedure[] = [
 ]
 
 /** Every kind of case. One stands for all service items, and one for all things in life: a single one of them is found by `findProcedure`. */
-export const procedures: readonly Procedure<Carried>[] = [...written, ...kinds].map(compile)
+export const procedures: readonly Procedure<CompiledCondition>[] = [...written, ...kinds].map(compile)
 
 export { addHeldItems, findItem, findLife, holdItems, isPartOfLife, itemsOn, livesOn, versionsOf } from './services/held.ts'
 export { heldAmong, isCatchAll, lintItem, lintTogether } from './services/itemLint.ts'
 
 const compiled = procedures.slice(0, written.length)
 
-const inner: Procedure<Carried>[] = []
+const inner: Procedure<CompiledCondition>[] = []
 
 /** Called once, by the intranet. */
 export function addProcedures(own: readonly Procedure[]): void {
@@ -137,17 +137,18 @@ export function addProcedures(own: readonly Procedure[]): void {
 }
 
 /** The kinds of case that are worked on in a post: the roles of the intranet have its kinds, and no others. */
-export const proceduresOf = (role: Role): readonly Procedure<Carried>[] => (innerRoles.includes(role) ? inner : procedures)
+export const proceduresOf = (role: Role): readonly Procedure<CompiledCondition>[] => (innerRoles.includes(role) ? inner : procedures)
 
 /** The kinds of case of a zone. */
-export const proceduresIn = (zone: 'extranet' | 'intranet'): readonly Procedure<Carried>[] => (zone === 'intranet' ? inner : procedures)
+export const proceduresIn = (zone: 'extranet' | 'intranet'): readonly Procedure<CompiledCondition>[] =>
+  zone === 'intranet' ? inner : procedures
 
 /** A running case keeps the version it was opened under. */
-export const findProcedure = (code: string, version?: number): Procedure<Carried> | undefined =>
+export const findProcedure = (code: string, version?: number): Procedure<CompiledCondition> | undefined =>
   compiled.find((each) => each.code === code && (version === undefined || each.version === version)) ?? findHeld(code, version)
 
 /** 名册, in the order in which they are offered. */
-export const registers: readonly Register<Carried>[] = [
+export const registers: readonly Register<CompiledCondition>[] = [
   stations,
   grids,
   shifts,
@@ -161,7 +162,7 @@ export const registers: readonly Register<Carried>[] = [
   resources,
 ].map(compileRegister)
 
-export const findRegister = (code: string): Register<Carried> | undefined => registers.find((each) => each.code === code)
+export const findRegister = (code: string): Register<CompiledCondition> | undefined => registers.find((each) => each.code === code)
 
 export { matchPolicy, policies } from './people/policies.ts'
 export { tracks } from './people/tracks.ts'

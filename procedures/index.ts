@@ -1,5 +1,5 @@
 /** The procedures' door for everybody, phones too: what may be done, asked and refused, from definitions whose conditions were checked. */
-export { type Carried, holds, run } from './engine/compiledCondition.ts'
+export { type CompiledCondition, holds, run } from './engine/compiledCondition.ts'
 export {
   type Due,
   dueAfter,
@@ -14,7 +14,7 @@ export {
 } from './engine/clock.ts'
 export {
   ageOn,
-  amiss,
+  findViolation,
   amissIn,
   type Answers,
   asked,
@@ -111,3 +111,4 @@ export {
   untilHead,
   versionHead,
 } from './engine/sheet.ts'
+export * from './deprecated.ts'

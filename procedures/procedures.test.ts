@@ -9,7 +9,7 @@ import {
   type Act,
   after,
   type Answers,
-  amiss,
+  findViolation,
   dueHere,
   filled,
   holds,
@@ -472,21 +472,21 @@ describe('a form', () => {
   const right = { person, kinds: ['LIVING'], grade: '3', lowIncome: true, account: '6230000000000001' }
 
   test('is right, or says at which question it is not', () => {
-    expect(amiss(apply, right)).toBeUndefined()
-    expect(amiss(apply, { ...right, kinds: ['CARE'] })).toMatchObject({
+    expect(findViolation(apply, right)).toBeUndefined()
+    expect(findViolation(apply, { ...right, kinds: ['CARE'] })).toMatchObject({
       key: 'grade',
       sentence: { zh: expect.stringContaining('护理补贴只发给一级、二级') as string },
     })
-    expect(amiss(apply, { ...right, kinds: [] })?.key).toBe('kinds')
-    expect(amiss(apply, { ...right, person: { ...person, identityNumber: '530000190001010011' } })?.key).toBe('person')
-    expect(amiss(apply, { ...right, wish: 'x' })?.key).toBe('wish')
-    expect(amiss(apply, { ...right, account: 6230 })?.key).toBe('account')
+    expect(findViolation(apply, { ...right, kinds: [] })?.key).toBe('kinds')
+    expect(findViolation(apply, { ...right, person: { ...person, identityNumber: '530000190001010011' } })?.key).toBe('person')
+    expect(findViolation(apply, { ...right, wish: 'x' })?.key).toBe('wish')
+    expect(findViolation(apply, { ...right, account: 6230 })?.key).toBe('account')
   })
 
   test('takes an article only where one is asked for', () => {
     const [words, text] = [{ zh: '正文', en: 'Text' }, '路灯亮了。'.repeat(600)]
-    expect(amiss({ text: { words, type: 'text', long: true } }, { text })).toBeUndefined()
-    expect(amiss({ text: { words, type: 'text' } }, { text })?.sentence.zh).toBe('最多2000个字')
+    expect(findViolation({ text: { words, type: 'text', long: true } }, { text })).toBeUndefined()
+    expect(findViolation({ text: { words, type: 'text' } }, { text })?.sentence.zh).toBe('最多2000个字')
   })
 
   test('keeps no answer to what was not asked, and knows the age without asking', () => {

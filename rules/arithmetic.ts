@@ -1,6 +1,6 @@
 /** The tests of the rules, such as `present*5>=eligible*4`, in whole numbers. */
 import { inChinese } from './cite.ts'
-import { type Sentence, type When, wording } from './rule.ts'
+import { type LocalizedText, type RuleContext, wording } from './rule.ts'
 
 /** `part × per ≥ whole × share` (or `>` when strict), read from the rule. */
 export interface Fraction {
@@ -10,7 +10,7 @@ export interface Fraction {
 }
 
 /** @throws Error when the rule states no such test */
-export function fractionOf(ruleId: string, name: string, when: When): Fraction {
+export function fractionOf(ruleId: string, name: string, when: RuleContext): Fraction {
   const test = wording(ruleId, name, when)
   const match = /^[a-z]+(?:\*(\d+))?(>=|>)[a-z]+(?:\*(\d+))?$/.exec(test)
   if (match === null) throw new Error(`${ruleId} has a test that cannot be read: ${test}`)
@@ -25,7 +25,7 @@ export function leastOf(whole: number, { strict, per, share }: Fraction): number
 }
 
 /** 半数以上 · 超过半数 · 五分之四以上. */
-export function inWords({ strict, per, share }: Fraction): Sentence {
+export function inWords({ strict, per, share }: Fraction): LocalizedText {
   const [zh, en] = per === 2 && share === 1 ? ['半数', 'half'] : [`${inChinese(per)}分之${inChinese(share)}`, `${share}/${per}`]
   return strict ? { zh: `超过${zh}`, en: `more than ${en}` } : { zh: `${zh}以上`, en: `at least ${en}` }
 }

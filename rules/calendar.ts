@@ -7,7 +7,7 @@ import data from './calendarDays.json' with { type: 'json' }
 import { isMarketDay, type Market } from './calendarMarket.ts'
 import { addDays, daysFrom } from './dates.ts'
 import { enteredSchedules } from './enteredSchedules.ts'
-import type { Sentence } from './rule.ts'
+import type { LocalizedText } from './rule.ts'
 import { calendarChanges, changeOn, holidaySchedules, isPublished, noonOf, noticeOn } from './workdays.ts'
 
 export interface CalendarDay {
@@ -15,7 +15,7 @@ export interface CalendarDay {
   /** 1 Monday … 7 Sunday. */
   weekday: number
   /** 十月十七 */
-  lunar: Sentence
+  lunar: LocalizedText
   /** Of the lunar month; 1 on its first day. */
   lunarDay: number
   /** `MAKE_UP` is a Saturday or Sunday on which people work. */
@@ -28,9 +28,9 @@ export interface CalendarDay {
 }
 
 export interface Holiday {
-  name: Sentence
+  name: LocalizedText
   /** A document; local ones name the autonomous area too. */
-  source: Sentence
+  source: LocalizedText
   reach: 'NATIONAL' | 'LOCAL'
   provisional: boolean
 }
@@ -187,7 +187,7 @@ function firstDay(entry: Entry, year: string): string | undefined {
 
 const isAnnounced = (entry: Entry, day: string) => 'announced' in entry && (entry.announced ?? []).includes(day)
 
-const lawful = new Map<string, Map<string, Sentence>>()
+const lawful = new Map<string, Map<string, LocalizedText>>()
 
 /** A day of the law in a year without a notice. */
 function lawfulHoliday(day: string): Holiday | undefined {
@@ -201,8 +201,8 @@ function lawfulHoliday(day: string): Holiday | undefined {
 }
 
 /** The statutory holidays of a year, by day. */
-export function lawfulDays(year: string): Map<string, Sentence> {
-  const days = new Map<string, Sentence>()
+export function lawfulDays(year: string): Map<string, LocalizedText> {
+  const days = new Map<string, LocalizedText>()
   for (const entry of data.national.days) {
     const first = firstDay(entry, year)
     if (first === undefined) continue

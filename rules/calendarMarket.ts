@@ -1,7 +1,7 @@
 /** Market days 街天: how a town counts them. Days of the ten-day week of the moon or the month, days of the twelve branches, or every so many days. */
 import calendar from 'chinese-days'
 import { daysFrom } from './dates.ts'
-import type { Sentence } from './rule.ts'
+import type { LocalizedText } from './rule.ts'
 
 export type Market =
   /** 每旬逢三、逢八: the number of the day ends in one of these, 0 for the tenth. */
@@ -36,7 +36,7 @@ function branchOf(day: string): number {
 }
 
 /** 农历逢三、逢八赶街. */
-export function marketInWords(market: Market): Sentence {
+export function marketInWords(market: Market): LocalizedText {
   switch (market.by) {
     case 'LUNAR_TEN':
     case 'SOLAR_TEN': {

@@ -1,5 +1,5 @@
 /** How a rule is cited: the document, and the article only where it has been verified. */
-import { everywhere, findRule, type Rule, rule, type Ruled, ruled, type Sentence, type When } from './rule.ts'
+import { nationalDefault, findRule, type Rule, rule, type CitedVerdict, ruled, type LocalizedText, type RuleContext } from './rule.ts'
 import { titles } from './titles.ts'
 
 const digits = ['零', '一', '二', '三', '四', '五', '六', '七', '八', '九']
@@ -16,7 +16,7 @@ export function inChinese(n: number): string {
 }
 
 /** Where in the document: 第十一条 / Art. 11, 第二章 / ch. 2; empty when it is not verified or not understood. */
-function place({ article, confidence }: Rule): Sentence {
+function place({ article, confidence }: Rule): LocalizedText {
   if (article === null || confidence === 'knowledge') return { zh: '', en: '' }
   const chapter = /^ch\.(\d+)$/.exec(article)?.[1]
   if (chapter !== undefined) return { zh: `第${inChinese(Number(chapter))}章`, en: ` ch. ${chapter}` }
@@ -41,7 +41,7 @@ function title(source: string): string {
 const inEnglish = (source: string): string => titles[title(source).replaceAll(/^《|》$/g, '')] ?? title(source)
 
 /** 《中国共产党支部工作条例（试行）》第十一条, in both languages. @param when the day and place it is judged for; without, the general document */
-export const cite = (id: string, when: When = everywhere): Sentence => citationIn(rule(id, when))
+export const cite = (id: string, when: RuleContext = nationalDefault): LocalizedText => citationIn(rule(id, when))
 
 let citingProvince: string | undefined
 
@@ -51,14 +51,14 @@ export function setCitingProvince(code: string | undefined): void {
 }
 
 /** The document a wording stands in. */
-export function citationIn(read: Rule): Sentence {
+export function citationIn(read: Rule): LocalizedText {
   const citation = documentOf(read)
   const isForeign = read.scope === 'provincial' && citingProvince !== undefined && (read.province ?? citingProvince) !== citingProvince
   if (!isForeign || read.source !== findRule(read.id)?.source) return citation
   return { zh: `${citation.zh}（外省规定，仅供参考）`, en: `${citation.en} (another province's rule, for reference only)` }
 }
 
-function documentOf(read: Rule): Sentence {
+function documentOf(read: Rule): LocalizedText {
   const known = cited.get(read)
   if (known !== undefined) return known
   const { source } = read
@@ -74,15 +74,15 @@ function documentOf(read: Rule): Sentence {
 }
 
 /** A rule is cited thousands of times and is always the same. */
-const cited = new WeakMap<Rule, Sentence>()
+const cited = new WeakMap<Rule, LocalizedText>()
 
 /** The citation in Chinese, as the contract shows it. */
-export const citationOf = (id: string, when: When = everywhere): string => cite(id, when).zh
+export const citationOf = (id: string, when: RuleContext = nationalDefault): string => cite(id, when).zh
 
 const ended = (sentence: string, stop: string) => (/[。！？.!?]$/.test(sentence) ? sentence : `${sentence}${stop}`)
 
 /** A verdict that ends with its source. */
-export function said(id: string, when: When, { zh, en }: Sentence): Ruled {
+export function said(id: string, when: RuleContext, { zh, en }: LocalizedText): CitedVerdict {
   const source = cite(id, when)
   return ruled(id, when, { zh: `${ended(zh, '。')}${source.zh}`, en: `${ended(en, '.')} ${source.en}` })
 }

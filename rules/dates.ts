@@ -72,7 +72,7 @@ export const shortDay = (day: string): string => `${Number(day.slice(5, 7))}月$
 const english = new Intl.DateTimeFormat('en-GB', { timeZone: 'UTC', day: 'numeric', month: 'short' })
 
 /** 12月5日, 5 Dec; with its year where that is not the year of `today`. */
-export function dayInWords(day: string, today = day): { zh: string; en: string } {
+export function formatDay(day: string, today = day): { zh: string; en: string } {
   const [year, zh, en] = [day.slice(0, 4), shortDay(day), english.format(new Date(day))]
   return today.startsWith(year) ? { zh, en } : { zh: `${year}年${zh}`, en: `${en} ${year}` }
 }

@@ -1,23 +1,23 @@
 /**
  * Days the rules compute from a day: development of members, their status, terms of office, licences. Each says how it came about, and is asked for
- * a place: `at` as in `When`, by the wording of the day it runs from.
+ * a place: `at` as in `RuleContext`, by the wording of the day it runs from.
  */
 import { said } from './cite.ts'
-import { addMonths, addYears, dayInWords } from './dates.ts'
-import { count, type Ruled, type Sentence, type When } from './rule.ts'
+import { addMonths, addYears, formatDay } from './dates.ts'
+import { count, type CitedVerdict, type LocalizedText, type RuleContext } from './rule.ts'
 
-export interface Deadline extends Ruled {
+export interface Deadline extends CitedVerdict {
   day: string
 }
 
 /** A deadline with its source added to what is said. */
-export const deadline = (ruleId: string, when: When, day: string, sentence: Sentence): Deadline => ({
+export const deadline = (ruleId: string, when: RuleContext, day: string, sentence: LocalizedText): Deadline => ({
   day,
   ...said(ruleId, when, sentence),
 })
 
 /** 2026年3月10日, 10 Mar 2026. */
-export const dated = (day: string): Sentence => dayInWords(day, '-')
+export const dated = (day: string): LocalizedText => formatDay(day, '-')
 
 /** Last day for the talk with somebody who applied. */
 export function talkBy(appliedOn: string, at: string): Deadline {
@@ -53,7 +53,7 @@ export function probationEnds(admittedOn: string, at: string): Deadline {
 }
 
 /** Between which days an extended probation ends. */
-export function probationExtendedUntil(admittedOn: string, at: string): { earliest: string; latest: string } & Ruled {
+export function probationExtendedUntil(admittedOn: string, at: string): { earliest: string; latest: string } & CitedVerdict {
   const when = { on: admittedOn, at }
   const ends = probationEnds(admittedOn, at).day
   const [least, most] = [count('DEV-23', 'minMonths', when), count('DEV-23', 'maxMonths', when)]
@@ -88,7 +88,7 @@ export function removalFrom(suspendedOn: string, at: string): Deadline {
 }
 
 /** The day from which the superior reminds of an election. It runs backwards, so what holds on the day it is asked for counts. */
-export function remindOn(termEndsOn: string, when: When): Deadline {
+export function remindOn(termEndsOn: string, when: RuleContext): Deadline {
   const months = count('ORG-TERM-REMIND', 'monthsBefore', when)
   const day = addMonths(termEndsOn, -months)
   return deadline('ORG-TERM-REMIND', when, day, {

@@ -1,5 +1,5 @@
 /** What a text that everybody may read must not hold. Source: domain.md §11.7, 个人信息保护法 Art.25. */
-import type { Sentence } from './rule.ts'
+import type { LocalizedText } from './rule.ts'
 
 /** A full date so many years ago is taken for a birthday: whoever is named in a notice is at least as old. */
 const leastAge = 16
@@ -13,7 +13,7 @@ const fullDates = /(?<!\d)((?:19|20)\d{2})(?: ?年 ?\d{1,2} ?月 ?\d{1,2} ?[日�
  * The sentence never repeats what was found.
  * @param on the day from which it is to be read
  */
-export function tooPersonal(text: string, on: string): Sentence | undefined {
+export function tooPersonal(text: string, on: string): LocalizedText | undefined {
   // As a Chinese keyboard types them, digits are wide; what cannot be seen hides nothing.
   const plain = text.normalize('NFKC').replace(/\p{Cf}/gu, '')
   if (identityNumber.test(plain))

@@ -1,5 +1,5 @@
 /** Reading and checking one year's holiday schedule. The console and the server run the same checks. */
-import type { Misfit } from './party-life/violations.ts'
+import type { Violation } from './party-life/violations.ts'
 import { lawfulDays } from './calendar.ts'
 import { addDays, daysFrom, isDay } from './dates.ts'
 import type { HolidaySchedule } from './enteredSchedules.ts'
@@ -10,7 +10,7 @@ const maxHolidayDays = 14
 /** A make-up working day is on one of the weekends next to its holiday. */
 const maxMakeUpDistanceDays = 14
 
-const problem = (field: string, zh: string, en: string): Misfit => ({ code: 'INVALID', field, sentence: { zh, en } })
+const problem = (field: string, zh: string, en: string): Violation => ({ code: 'INVALID', field, sentence: { zh, en } })
 const inChinese = (day: string) => `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
 
 /** The schedule in force for a year, entered or built in; undefined when the year has none. */
@@ -30,7 +30,7 @@ export function findHolidaySchedule(year: number): HolidaySchedule | undefined {
 }
 
 /** Likely typing mistakes, each with its field (`holidays.2`, `workdays.0`). All dates must be real days. */
-export function holidayScheduleProblems(schedule: HolidaySchedule): Misfit[] {
+export function holidayScheduleProblems(schedule: HolidaySchedule): Violation[] {
   const problems = [
     ...schedule.holidays.flatMap((holiday, index) => holidayProblem(schedule, holiday, index) ?? []),
     ...schedule.workdays.flatMap((day, index) => workdayProblem(schedule, day, index) ?? []),
@@ -54,7 +54,7 @@ function holidayProblem(
   { year, holidays }: HolidaySchedule,
   { name, from, until }: HolidaySchedule['holidays'][number],
   index: number,
-): Misfit | undefined {
+): Violation | undefined {
   const field = `holidays.${index}`
   if (!isInYear(year, from) || !isInYear(year, until)) {
     return problem(field, `${name}的日期不在${year}年，请核对年份。`, `${name} is not in ${year}. Check the year.`)
@@ -69,7 +69,7 @@ function holidayProblem(
   )
 }
 
-function workdayProblem(schedule: HolidaySchedule, day: string, index: number): Misfit | undefined {
+function workdayProblem(schedule: HolidaySchedule, day: string, index: number): Violation | undefined {
   const wrong = (zh: string, en: string) => problem(`workdays.${index}`, `${inChinese(day)}${zh}`, `${day} ${en}`)
   const { year, holidays, workdays } = schedule
   if (!isInYear(year, day)) return wrong(`不在${year}年，请核对年份。`, `is not in ${year}. Check the year.`)

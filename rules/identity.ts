@@ -3,9 +3,9 @@
  * the region may be a historical one (trap 23). Source: GB 11643-1999, check by ISO 7064 MOD 11-2.
  */
 import { isDay } from './dates.ts'
-import type { Sentence } from './rule.ts'
+import type { LocalizedText } from './rule.ts'
 
-export type IdentityVerdict = { ok: true } | { ok: false; reason: Sentence }
+export type IdentityVerdict = { ok: true } | { ok: false; reason: LocalizedText }
 
 /**
  * 530000***********2: region and check character stay. The usual mask keeps the last four, and so hides only the birthday, which stands beside it

@@ -18,7 +18,7 @@ export {
   settlementBy,
 } from './membership/admission.ts'
 export { dated, probationEnds, probationExtendedUntil, talkBy, targetFrom, remindOn } from './deadlines.ts'
-export { addDays, addMonths, addYears, dayInWords, dayOf, daysFrom, endOfMonth, isDay } from './dates.ts'
+export { addDays, addMonths, addYears, formatDay, dayOf, daysFrom, endOfMonth, isDay } from './dates.ts'
 export {
   activityOf,
   type Circumstances,
@@ -51,7 +51,7 @@ export {
 } from './membership/dues.ts'
 export { type Given, standingOut, whatChanged } from './appraisal/calibration.ts'
 export { tooPersonal } from './desensitised.ts'
-export { Dice } from './seededRandom.ts'
+export { SeededRandom } from './seededRandom.ts'
 export { drawPanels, drawReplacement } from './appraisal/panels.ts'
 export { solveSchedule } from './appraisal/schedule.ts'
 export { clashes, clockOf, expertHours, momentOn, type Placed, scheduleAround, startsOf } from './appraisal/sittings.ts'
@@ -92,7 +92,7 @@ export {
   endAmiss,
   heldAmiss,
   isLateEntry,
-  type Misfit,
+  type Violation,
   planAmiss,
   rollAmiss,
   timesAmiss,
@@ -116,7 +116,7 @@ export { rightsOf } from './directory/rights.ts'
 export {
   allRules,
   count,
-  everywhere,
+  nationalDefault,
   findRule,
   fingerprintOf,
   holdsArea,
@@ -124,10 +124,10 @@ export {
   type LocalWording,
   type Rule,
   rule,
-  type Sentence,
+  type LocalizedText,
   spansOf,
   versionOf,
-  type When,
+  type RuleContext,
   within,
   withinEach,
   wordingOf,
@@ -172,7 +172,7 @@ export {
   type Band,
   bandOf,
   fullMarks,
-  inPoints,
+  formatPoints,
   isExtreme,
   leastScores,
   type Marks,
@@ -183,3 +183,4 @@ export {
 } from './appraisal/scoring.ts'
 export { differences, explain, type Finding, isMet, proposedWords, type ToldLine, valueFor } from './appraisal/feedback.ts'
 export { blinded, conflictOf, nameLeftIn } from './intranet/judging.ts'
+export * from './deprecated.ts'

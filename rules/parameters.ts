@@ -1,6 +1,6 @@
 /** The numbers of a rule under the names people know, for whoever reads or lays them down. Parts that are no number say what the rule is, and stay. */
 import { isPer, nameOfPer } from './periods.ts'
-import type { Params, Sentence } from './rule.ts'
+import type { Params, LocalizedText } from './rule.ts'
 
 const words: Readonly<Record<string, readonly [zh: string, en: string]>> = {
   min: ['至少', 'at least'],
@@ -182,20 +182,20 @@ const words: Readonly<Record<string, readonly [zh: string, en: string]>> = {
 export interface Parameter {
   /** Where it stands in the rule: `seats.min`. */
   path: string
-  name: Sentence
+  name: LocalizedText
   value: number | string
   /** What else it may be; without, any number above 0. */
   choices?: readonly string[]
 }
 
 /** Parts whose name is Chinese already: 创新团队. */
-const named = (key: string): Sentence => {
+const named = (key: string): LocalizedText => {
   const [zh, en] = words[key] ?? [key, key]
   return { zh, en }
 }
 
 /** What of a rule an area can state for itself: its numbers, by which period it counts, and choices the rule leaves open. */
-export function parametersOf(params: Params, above = '', of?: Sentence): Parameter[] {
+export function parametersOf(params: Params, above = '', of?: LocalizedText): Parameter[] {
   return Object.entries(params).flatMap(([key, value]): Parameter[] => {
     const path = above === '' ? key : `${above}.${key}`
     const own = named(key)
@@ -210,17 +210,17 @@ export function parametersOf(params: Params, above = '', of?: Sentence): Paramet
   })
 }
 
-const choiceWords: Readonly<Record<string, Sentence>> = {
+const choiceWords: Readonly<Record<string, LocalizedText>> = {
   EXPECTED: { zh: '应到会人数', en: 'those expected' },
   PRESENT: { zh: '实到会人数', en: 'those present' },
 }
 
 /** 季度 · 应到会人数 · 3. */
-export const valueInWords = (value: number | string): Sentence =>
+export const valueInWords = (value: number | string): LocalizedText =>
   isPer(value) ? nameOfPer(value) : (choiceWords[value] ?? { zh: String(value), en: String(value) })
 
 /** 每季度，至少1. */
-export function paramsInWords(params: Params): Sentence {
+export function paramsInWords(params: Params): LocalizedText {
   const said = parametersOf(params).map(({ name, value }) => ({ name, value: valueInWords(value) }))
   return {
     zh: said.map(({ name, value }) => `${name.zh}${value.zh}`).join('，'),

@@ -1,7 +1,7 @@
 /** Months, quarters and years of the calendar, as duties are counted by them (Asia/Shanghai). */
 import { inChinese } from './cite.ts'
 import { addMonths, daysFrom, endOfMonth } from './dates.ts'
-import type { Sentence } from './rule.ts'
+import type { LocalizedText } from './rule.ts'
 
 export const pers = ['MONTH', 'QUARTER', 'YEAR'] as const
 export type Per = (typeof pers)[number]
@@ -10,7 +10,7 @@ export type Per = (typeof pers)[number]
 export const isPer = (per: unknown): per is Per => pers.some((each) => each === per)
 
 /** 月 · 季度 · 年. */
-export const nameOfPer = (per: Per): Sentence =>
+export const nameOfPer = (per: Per): LocalizedText =>
   ({ MONTH: { zh: '月', en: 'month' }, QUARTER: { zh: '季度', en: 'quarter' }, YEAR: { zh: '年', en: 'year' } })[per]
 
 export interface Period {
@@ -48,7 +48,7 @@ export function periodsBetween(per: Per, from: string, until: string): Period[] 
 }
 
 /** 2026年3月 · 2026年第一季度 · 2026年. */
-export function nameOfPeriod({ per, id }: Period): Sentence {
+export function nameOfPeriod({ per, id }: Period): LocalizedText {
   const [year = '', part = ''] = id.split('-')
   if (per === 'YEAR') return { zh: `${year}年`, en: year }
   if (per === 'MONTH') return { zh: `${year}年${Number(part)}月`, en: id }

@@ -2,19 +2,19 @@
  * What a province, prefecture or county may lay down for itself (地方规定): the parameters of a rule that leaves room, from a day that is still to come.
  * What was done before that day stays judged by what held then.
  */
-import type { Misfit } from './party-life/violations.ts'
+import type { Violation } from './party-life/violations.ts'
 import { isDay } from './dates.ts'
 import { kindFor } from './party-life/duties.ts'
 import { isPer, periodOf } from './periods.ts'
-import { findRule, type LocalWording, type Params, rule, type Sentence } from './rule.ts'
+import { findRule, type LocalWording, type Params, rule, type LocalizedText } from './rule.ts'
 
-const misfit = (field: string, zh: string, en: string): Misfit => ({ code: 'INVALID', field, sentence: { zh, en } })
+const misfit = (field: string, zh: string, en: string): Violation => ({ code: 'INVALID', field, sentence: { zh, en } })
 
 /** What does not fit, at its field; undefined when it may be laid down. @param today YYYY-MM-DD */
 export function provisionAmiss(
   { ruleId, at, from, params }: Pick<LocalWording, 'ruleId' | 'at' | 'from' | 'params'>,
   today: string,
-): Misfit | undefined {
+): Violation | undefined {
   const general = findRule(ruleId)
   if (general === undefined) return misfit('ruleId', '没有这条规则。', 'There is no such rule.')
   if (!general.configurable) {
@@ -32,7 +32,7 @@ export function provisionAmiss(
 }
 
 /** Only duties are counted by periods of another length, and from a day on which both begin: no week is asked for twice or not at all. */
-function perAmiss(ruleId: string, from: string, now: unknown, then: unknown): Misfit | undefined {
+function perAmiss(ruleId: string, from: string, now: unknown, then: unknown): Violation | undefined {
   if (now === then) return undefined
   if (kindFor(ruleId) === null) return misfit('params.per', stays.zh, stays.en)
   if ([now, then].every((per) => isPer(per) && periodOf(per, from).start === from)) return undefined
@@ -45,7 +45,7 @@ function perAmiss(ruleId: string, from: string, now: unknown, then: unknown): Mi
 
 const isObject = (value: unknown): value is Params => typeof value === 'object' && value !== null && !Array.isArray(value)
 
-function objectAmiss(field: string, now: Params, wanted: unknown): Misfit | undefined {
+function objectAmiss(field: string, now: Params, wanted: unknown): Violation | undefined {
   if (!isObject(wanted)) return misfit(field, '请填写这条规则的各项内容。', 'State what the rule says.')
   const names = Object.keys(now)
   const stranger = Object.keys(wanted).find((name) => !names.includes(name))
@@ -60,13 +60,13 @@ function objectAmiss(field: string, now: Params, wanted: unknown): Misfit | unde
     : undefined
 }
 
-const stays: Sentence = { zh: '这一项各地都一样，不能另行规定。', en: 'This part is the same everywhere.' }
+const stays: LocalizedText = { zh: '这一项各地都一样，不能另行规定。', en: 'This part is the same everywhere.' }
 
 /**
  * What may be another is what `parametersOf` names, since whoever agrees reads nothing else; all other parts stay.
  * @param beside the rule it stands in, which may name the choices
  */
-function valueAmiss(field: string, now: unknown, wanted: unknown, beside: Params): Misfit | undefined {
+function valueAmiss(field: string, now: unknown, wanted: unknown, beside: Params): Violation | undefined {
   if (typeof now === 'number') return numberAmiss(field, now, wanted)
   if (isObject(now)) return objectAmiss(field, now, wanted)
   const options = beside['options']
@@ -78,7 +78,7 @@ function valueAmiss(field: string, now: unknown, wanted: unknown, beside: Params
 }
 
 /** Ten times as much is a slip of the key, and a year has four quarters. */
-function numberAmiss(field: string, now: number, wanted: unknown): Misfit | undefined {
+function numberAmiss(field: string, now: number, wanted: unknown): Violation | undefined {
   const whole = Number.isInteger(now)
   const below = field.endsWith('.quarter') ? 5 : now * 10
   const fits = typeof wanted === 'number' && wanted > 0 && wanted < below && (!whole || Number.isInteger(wanted))

@@ -9,7 +9,7 @@ import './intranet.ts'
 import { parametersOf, paramsInWords, withParameter } from './parameters.ts'
 import { provisionAmiss } from './provision.ts'
 import released from './released.json' with { type: 'json' }
-import { allRules, count, everywhere, findRule, holdWordings, type LocalWording, rule, versionOf, wordingOf } from './rule.ts'
+import { allRules, count, nationalDefault, findRule, holdWordings, type LocalWording, rule, versionOf, wordingOf } from './rule.ts'
 import { dutiesOfYear } from './party-life/year.ts'
 
 const when = { on: '2026-03-10', at: '532530' }
@@ -39,9 +39,9 @@ describe('the catalogue', () => {
     )
     expect(lost, 'put the wording before under `earlier` in rules.json').toEqual([])
     const unlisted = allRules().flatMap(({ id }) =>
-      known[id]?.includes(versionOf(id, everywhere)) === true
+      known[id]?.includes(versionOf(id, nationalDefault)) === true
         ? []
-        : [`"${id}": ${JSON.stringify([...(known[id] ?? []), versionOf(id, everywhere)])},`],
+        : [`"${id}": ${JSON.stringify([...(known[id] ?? []), versionOf(id, nationalDefault)])},`],
     )
     expect(unlisted, 'add these to released.json').toEqual([])
   })

@@ -27,7 +27,7 @@ export interface Rule {
 export type Params = Readonly<Record<string, unknown>>
 
 /** The day and the place a rule is asked for. */
-export interface When {
+export interface RuleContext {
   /** YYYY-MM-DD, Asia/Shanghai. */
   on: string
   /** Six-digit code of a county, a prefecture or the province (GB/T 2260); `000000` is the country: only what holds everywhere. */
@@ -35,12 +35,12 @@ export interface When {
 }
 
 /** For rules that no area may set (`configurable` is false): as they read now. */
-export const everywhere: When = { on: '9999-12-31', at: '000000' }
+export const nationalDefault: RuleContext = { on: '9999-12-31', at: '000000' }
 
 /** What an area has laid down for a rule that leaves it room (`configurable`), from a day on. */
 export interface LocalWording {
   ruleId: string
-  /** As in `When`. */
+  /** As in `RuleContext`. */
   at: string
   from: string
   /** All parameters of the rule. Null: from that day holds again what is laid down above. */
@@ -90,7 +90,7 @@ export function holdWordings(all: readonly LocalWording[]): void {
 }
 
 /** Days after this one from which a rule reads differently there. */
-export const wordingsAhead = ({ on, at }: When): string[] =>
+export const wordingsAhead = ({ on, at }: RuleContext): string[] =>
   [...local.values()].flatMap((readings) => readings.flatMap(({ area, from }) => (from > on && at.startsWith(area) ? [from] : [])))
 
 let added: readonly Rule[] = []
@@ -114,7 +114,7 @@ function general(id: string): Rule {
  * The rule as it reads on that day in that place: what the county has laid down, else the prefecture, else the province, else what holds everywhere.
  * @throws Error on an id that is not in `rules.json`: a mistake of the program, not of a person
  */
-export function rule(id: string, when: When): Rule {
+export function rule(id: string, when: RuleContext): Rule {
   const settled = new Set<string>()
   for (const { area, from, reads } of local.get(id) ?? []) {
     if (from > when.on || settled.has(area) || !when.at.startsWith(area)) continue
@@ -140,7 +140,7 @@ function generalOn(id: string, day: string): Rule {
 const former = new WeakMap<object, Rule>()
 
 /** A whole number of a rule. @throws Error when the rule does not state it */
-export function count(id: string, name: string, when: When): number {
+export function count(id: string, name: string, when: RuleContext): number {
   // What an area laid down before the rule had this number says nothing of it.
   const value = rule(id, when).params[name] ?? general(id).params[name]
   if (typeof value !== 'number' || !Number.isInteger(value)) throw new Error(`${id} states no whole number ${name}`)
@@ -148,7 +148,7 @@ export function count(id: string, name: string, when: When): number {
 }
 
 /** A word or a test of a rule, such as `present*2>=eligible`. @throws Error when the rule does not state it */
-export function wording(id: string, name: string, when: When): string {
+export function wording(id: string, name: string, when: RuleContext): string {
   const value = rule(id, when).params[name]
   if (typeof value !== 'string') throw new Error(`${id} states no ${name}`)
   return value
@@ -158,7 +158,7 @@ export function wording(id: string, name: string, when: When): string {
  * `1-` and eight hex digits of what the rule says (FNV-1a over source, article and parameters). It changes when and only when
  * these do; `wordingOf` finds the wording again.
  */
-export const versionOf = (id: string, when: When): string => fingerprintOf(rule(id, when))
+export const versionOf = (id: string, when: RuleContext): string => fingerprintOf(rule(id, when))
 
 /** `versionOf` as a table, for SQL: by area (`532530`, `5325`, `53`, and '' for everywhere else), the latest first day first. The nearest area alone counts. */
 export function spansOf(id: string): Record<string, { from: string; version: string }[]> {
@@ -198,23 +198,27 @@ export function wordingOf(id: string, version: string): Rule | undefined {
 }
 
 /** Both languages, with the arithmetic and the article. */
-export interface Sentence {
+export interface LocalizedText {
   zh: string
   en: string
 }
 
 /** A name as it stands in the middle of a sentence: “the general meeting”. */
-export const within = ({ zh, en }: Sentence): Sentence => ({ zh, en: `${en.charAt(0).toLowerCase()}${en.slice(1)}` })
+export const within = ({ zh, en }: LocalizedText): LocalizedText => ({ zh, en: `${en.charAt(0).toLowerCase()}${en.slice(1)}` })
 
 /** The same of each of these words. */
-export const withinEach = <Name extends string>(words: Readonly<Record<Name, Sentence>>): Record<Name, Sentence> =>
-  Object.fromEntries(Object.entries<Sentence>(words).map(([name, word]) => [name, within(word)])) as Record<Name, Sentence>
+export const withinEach = <Name extends string>(words: Readonly<Record<Name, LocalizedText>>): Record<Name, LocalizedText> =>
+  Object.fromEntries(Object.entries<LocalizedText>(words).map(([name, word]) => [name, within(word)])) as Record<Name, LocalizedText>
 
 /** What every verdict carries: the rule it used and the wording of it at that time. */
-export interface Ruled {
-  sentence: Sentence
+export interface CitedVerdict {
+  sentence: LocalizedText
   ruleId: string
   ruleVersion: string
 }
 
-export const ruled = (id: string, when: When, sentence: Sentence): Ruled => ({ sentence, ruleId: id, ruleVersion: versionOf(id, when) })
+export const ruled = (id: string, when: RuleContext, sentence: LocalizedText): CitedVerdict => ({
+  sentence,
+  ruleId: id,
+  ruleVersion: versionOf(id, when),
+})

@@ -1,5 +1,5 @@
 /** Throws that are always the same for the same name: a draw can be repeated, and invented people look alike on every machine. */
-export class Dice {
+export class SeededRandom {
   #state: number
 
   constructor(name: string) {

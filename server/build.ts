@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { brotliCompress, constants } from 'node:zlib'
 
-const home = fileURLToPath(new URL('..', import.meta.url))
-const dists = { extranet: join(home, 'web', 'dist'), intranet: join(home, 'web', 'intranet', 'dist') }
+const projectRoot = fileURLToPath(new URL('..', import.meta.url))
+const dists = { extranet: join(projectRoot, 'web', 'dist'), intranet: join(projectRoot, 'web', 'intranet', 'dist') }
 /** build.test.ts checks that these cover everything the pages import. */
 const inputFolders = ['web', 'contract', 'pass', 'procedures', 'rules']
 /** The `#` import names, the package versions, the compiler options and the compression below. */
@@ -18,10 +18,10 @@ const notInput = /^web\/(dist|intranet\/dist|e2e)\/|\.test\.tsx?$/
 const compressed = /\.(js|css|svg|json|webmanifest)$/
 
 /** The folder of the built pages, up to date. @throws Error with what the build said */
-export async function buildFaces(zone: keyof typeof dists = 'extranet'): Promise<string> {
+export async function buildPages(zone: keyof typeof dists = 'extranet'): Promise<string> {
   const dist = dists[zone]
   const stamp = join(dist, '.stamp')
-  const wanted = await fingerprint(home)
+  const wanted = await fingerprint(projectRoot)
   if (existsSync(stamp) && (await readFile(stamp, 'utf8')) === wanted) return dist
   await runVite(zone)
   await compress(dist)
@@ -50,8 +50,8 @@ export async function listInputs(root: string): Promise<string[]> {
 /** In a process of its own, so that the server does not keep the builder's memory. */
 function runVite(zone: string): Promise<void> {
   return new Promise((done, fail) => {
-    const child = spawn(process.execPath, [join(home, 'node_modules/vite/bin/vite.js'), 'build', 'web', '--logLevel', 'warn'], {
-      cwd: home,
+    const child = spawn(process.execPath, [join(projectRoot, 'node_modules/vite/bin/vite.js'), 'build', 'web', '--logLevel', 'warn'], {
+      cwd: projectRoot,
       stdio: ['ignore', 'pipe', 'pipe'],
       env: { ...process.env, NODE_ENV: 'production', ZONE: zone },
     })
@@ -78,3 +78,6 @@ async function compress(folder: string): Promise<void> {
     }),
   )
 }
+
+/** @public @deprecated Use `buildPages`. */
+export { buildPages as buildFaces }

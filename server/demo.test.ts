@@ -3,13 +3,13 @@
  * production started on a database full of demo accounts.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { house, type TestHouse } from '#test-app'
+import { createTestDatabase, type TestDatabase } from '#test-app'
 import { openPool, readConfig, sql, transact } from '#platform'
 import { isDemo } from './demo.ts'
 
-const places: Record<'empty' | 'demo' | 'real', TestHouse | undefined> = { empty: undefined, demo: undefined, real: undefined }
+const places: Record<'empty' | 'demo' | 'real', TestDatabase | undefined> = { empty: undefined, demo: undefined, real: undefined }
 beforeAll(async () => {
-  for (const name of ['empty', 'demo', 'real'] as const) places[name] = await house()
+  for (const name of ['empty', 'demo', 'real'] as const) places[name] = await createTestDatabase()
   const put = async (name: 'demo' | 'real', statement: ReturnType<typeof sql>) => {
     const pool = openPool(places[name]?.url ?? '', 'owner', 1)
     await transact(pool, (ctx) => ctx.query(statement)).finally(() => pool.end())

@@ -12,7 +12,7 @@ import { appointments } from '#modules/intranet/appointments'
 import { addActs } from '#modules/portal/identity'
 
 /** They come after all others, in the order in which they know each other. */
-export const innerModules: readonly Module[] = [cadres, appointments, servants, judging]
+export const intranetModules: readonly Module[] = [cadres, appointments, servants, judging]
 
 /** Of the extranet's modules these work inside too. The others keep their tables, which stay empty, and do nothing. */
 const awake = ['areas', 'organisations', 'agencies', 'provisions', 'holidays', 'persons', 'members', 'cases', 'exchange', 'identity']
@@ -31,5 +31,8 @@ function inside(module: Module): Module {
 addProcedures(innerProcedures)
 addActs(innerActs)
 
-export const modules: readonly Module[] = [...outer.map(inside), ...innerModules]
+export const modules: readonly Module[] = [...outer.map(inside), ...intranetModules]
 export const operations = intranetOperations
+
+/** @public @deprecated Use `intranetModules`. */
+export { intranetModules as innerModules }

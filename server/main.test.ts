@@ -7,13 +7,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { house, type TestHouse } from '#test-app'
+import { createTestDatabase, type TestDatabase } from '#test-app'
 import { newKeys, writeKeys } from '#platform'
-import { faces } from './staticPages.ts'
+import { webApps } from './staticPages.ts'
 
 const program = fileURLToPath(new URL('./main.ts', import.meta.url))
 
-let place: TestHouse
+let place: TestDatabase
 let folder: string
 let port: number
 let server: Started
@@ -25,10 +25,10 @@ interface Started {
 }
 
 beforeAll(async () => {
-  place = await house()
+  place = await createTestDatabase()
   // A path with spaces and Chinese, as people have them.
   folder = await mkdtemp(join(tmpdir(), 'yigongli 一公里 '))
-  for (const face of faces) {
+  for (const face of webApps) {
     await mkdir(join(folder, 'dist', face), { recursive: true })
     await writeFile(join(folder, 'dist', face, 'index.html'), `<meta name="csp-nonce" content="__NONCE__"><p>${face}</p>`)
   }

@@ -1,10 +1,10 @@
 /** `npm start`: the database, the house, the demo, the pages — and everything ended again by Ctrl-C. */
 import { createServer } from 'node:net'
-import { type Config, type House, readConfig, setClock, sql, transact, type WitnessPlace } from '#platform'
-import { buildFaces } from './build.ts'
-import { serveFaces } from './staticPages.ts'
+import { type Config, type App, readConfig, setClock, sql, transact, type WitnessEndpoint } from '#platform'
+import { buildPages } from './build.ts'
+import { servePages } from './staticPages.ts'
 import { openYigongli } from './open.ts'
-import { partsOf } from './zoneModules.ts'
+import { loadZone } from './zoneModules.ts'
 import { startPostgres } from './postgres.ts'
 import { seedDemo } from './seed.ts'
 import { startWitness } from './witness.ts'
@@ -18,24 +18,24 @@ async function start(): Promise<void> {
   setClock(config.clock)
   if (config.role !== 'worker') await refuseUsedPort(config.host, config.port)
   // The pages are built beside the database's start; a failure of either is told once.
-  const pages = config.role === 'worker' ? Promise.resolve('') : (config.webDist ?? buildFaces(config.zone))
+  const pages = config.role === 'worker' ? Promise.resolve('') : (config.webDist ?? buildPages(config.zone))
   if (pages instanceof Promise) pages.catch(() => {})
   const url = config.databaseUrl ?? (await ownDatabase(config.dataDir))
-  const house = await openYigongli(config, url, ownWitness(config))
-  open.push(() => house.close())
-  if (house.services.demo) {
+  const app = await openYigongli(config, url, ownWitness(config))
+  open.push(() => app.close())
+  if (app.services.demo) {
     say('准备演示数据，首次约需十几秒… / preparing the demo, some seconds the first time…')
-    const { modules } = await partsOf(config.zone)
-    await seedDemo(url, house, modules, (module, seconds) => say(`  ${module} ${seconds.toFixed(1)} s`))
+    const { modules } = await loadZone(config.zone)
+    await seedDemo(url, app, modules, (module, seconds) => say(`  ${module} ${seconds.toFixed(1)} s`))
   }
-  if (config.role !== 'web') await house.startWorker()
+  if (config.role !== 'web') await app.startWorker()
   if (config.role === 'worker') return say('后台进程已启动 / the worker is running')
-  if (!house.services.demo && config.publicUrl === undefined)
+  if (!app.services.demo && config.publicUrl === undefined)
     say('未设置 PUBLIC_URL，只能在本机登录 / PUBLIC_URL is not set, so people can sign in on this machine only')
-  await serveFaces(house.app, await pages, config.zone)
-  const address = await house.app.listen({ port: config.port, host: config.host })
+  await servePages(app.http, await pages, config.zone)
+  const address = await app.http.listen({ port: config.port, host: config.host })
   // Browsers keep cookies by host, not by port: under two names one is signed in to both zones at once.
-  await introduce(house, config.zone === 'intranet' ? address : address.replace('127.0.0.1', 'localhost'), house.services.demo)
+  await introduce(app, config.zone === 'intranet' ? address : address.replace('127.0.0.1', 'localhost'), app.services.demo)
 }
 
 const say = (line: string) => console.log(line)
@@ -47,7 +47,7 @@ async function ownDatabase(dataDir: string): Promise<string> {
 }
 
 /** Started by whoever hands the audit over, unless the configuration names a witness. */
-function ownWitness(config: Config): (() => WitnessPlace | undefined) | undefined {
+function ownWitness(config: Config): (() => WitnessEndpoint | undefined) | undefined {
   if (config.witness !== undefined || config.role === 'web') return undefined
   const witness = startWitness(config.dataDir)
   open.push(() => witness.stop())
@@ -73,10 +73,10 @@ function refuseUsedPort(host: string, port: number): Promise<void> {
 }
 
 /** Where the three faces are and who may try them. */
-async function introduce(house: House, address: string, demo: boolean): Promise<void> {
+async function introduce(app: App, address: string, demo: boolean): Promise<void> {
   const seconds = ((performance.now() - began) / 1000).toFixed(1)
   say(`\n一公里 Yigongli 已就绪（${seconds} 秒）/ is ready\n`)
-  if (house.services.zone === 'intranet') say(`  内网办公 console of the intranet  ${address}/console`)
+  if (app.services.zone === 'intranet') say(`  内网办公 console of the intranet  ${address}/console`)
   else {
     say(`  手机 phone    ${address}/`)
     say(`  办公 console  ${address}/console`)
@@ -84,7 +84,7 @@ async function introduce(house: House, address: string, demo: boolean): Promise<
   }
   if (demo) {
     const people = await transact(
-      house.jobsPool,
+      app.jobsPool,
       (ctx) =>
         ctx.query(sql<{ phone: string; name: string; post: string }>`select phone, name, post from identity.demo_person order by place`),
       { reads: true },
@@ -92,7 +92,7 @@ async function introduce(house: House, address: string, demo: boolean): Promise<
     say('\n演示人物（验证码由页面给出）/ people of the demo (the page shows the code):')
     for (const { phone, name, post } of people) say(`  ${phone}  ${name}  ${post}`)
   }
-  const hasTop = await transact(house.jobsPool, (ctx) => ctx.find(sql`select from organisations.organisation limit 1`), { reads: true })
+  const hasTop = await transact(app.jobsPool, (ctx) => ctx.find(sql`select from organisations.organisation limit 1`), { reads: true })
   if (hasTop === undefined) say('\n尚未初始化：请打开 npm run setup 给出的链接 / not set up yet: open the link that npm run setup prints')
   say('\nCtrl-C 停止 / stops everything\n')
 }

@@ -6,26 +6,26 @@ import {
   migrationFolders,
   addDocs,
   type Config,
-  type House,
-  type HouseOptions,
+  type App,
+  type AppOptions,
   keyFileOf,
-  openHouse,
+  createApp,
   readSecrets,
   type SmsGateway,
   Witness,
-  type WitnessPlace,
+  type WitnessEndpoint,
 } from '#platform'
 import { createSmsGateway } from '#modules/administration/sms'
 import { assertKeysMatch } from './checkKeys.ts'
 import { isDemo } from './demo.ts'
-import { partsOf } from './zoneModules.ts'
-import { mustBeOfZone } from './zone.ts'
+import { loadZone } from './zoneModules.ts'
+import { assertZone } from './zone.ts'
 
 /** The demo shows the code and the reminders on its pages instead; the intranet has passwords and an inbox. */
 const sendsNothing: SmsGateway = { send: () => Promise.resolve() }
 
 /** What a real platform cannot do without, whatever NODE_ENV says. @throws Error naming what is missing */
-function gatewayOf({ keyFile, zone }: Config, demo: boolean): HouseOptions['sms'] {
+function gatewayOf({ keyFile, zone }: Config, demo: boolean): AppOptions['sms'] {
   if (demo) return sendsNothing
   if (keyFile === undefined) {
     throw new Error(
@@ -40,16 +40,16 @@ function gatewayOf({ keyFile, zone }: Config, demo: boolean): HouseOptions['sms'
  * @param witness where the one that was started beside it answers; default: the one the configuration names
  * @throws Error with a sentence on what to do
  */
-export async function openYigongli(config: Config, url: string, witness?: () => WitnessPlace | undefined): Promise<House> {
-  const { modules, operations } = await partsOf(config.zone)
-  await mustBeOfZone(url, config.zone)
+export async function openYigongli(config: Config, url: string, witness?: () => WitnessEndpoint | undefined): Promise<App> {
+  const { modules, operations } = await loadZone(config.zone)
+  await assertZone(url, config.zone)
   await migrate(url, migrationFolders(modules))
   const demo = await isDemo(url, config)
   const sms = gatewayOf(config, demo)
   const secrets = readSecrets(config.keyFile, config.dataDir)
   if (!demo) await assertKeysMatch(url, secrets, keyFileOf(config.keyFile, config.dataDir))
   const place = witness ?? (config.witness === undefined ? undefined : () => config.witness)
-  const house = await openHouse({
+  const app = await createApp({
     zone: config.zone,
     url,
     dataDir: config.dataDir,
@@ -71,6 +71,6 @@ export async function openYigongli(config: Config, url: string, witness?: () => 
     video: config.video,
     logLevel: config.logLevel,
   })
-  if (config.zone === 'extranet') addDocs(house.app, readOpenapi())
-  return house
+  if (config.zone === 'extranet') addDocs(app.http, readOpenapi())
+  return app
 }

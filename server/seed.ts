@@ -1,5 +1,5 @@
 /** The demo: each module puts its part, in their order, all in one transaction, so that half a demo is never found. */
-import { type Context, countAsRead, type House, type Module, openPool, sql, transact } from '#platform'
+import { type Context, countAsRead, type App, type Module, openPool, sql, transact } from '#platform'
 
 /**
  * For this transaction only: a small sample is enough for the planner (autovacuum takes a large one later), and references between rows
@@ -18,7 +18,7 @@ async function hurry(ctx: Context): Promise<void> {
  */
 export async function seedDemo(
   url: string,
-  house: House,
+  app: App,
   modules: readonly Module[],
   says: (module: string, seconds: number) => void,
 ): Promise<boolean> {
@@ -33,11 +33,11 @@ export async function seedDemo(
         const { there } = await ctx.get(sql<{ there: boolean }>`select exists (select from areas.area) as there`)
         if (there) return false
         // What the demo writes is in what it fills the projections with.
-        await countAsRead(ctx, house.projections)
+        await countAsRead(ctx, app.projections)
         for (const module of modules) {
           if (module.seed === undefined) continue
           const began = performance.now()
-          await module.seed(ctx, house.services)
+          await module.seed(ctx, app.services)
           for (const { table } of module.tables) await ctx.query(sql`analyze ${sql.table(table)}`)
           says(module.name, (performance.now() - began) / 1000)
         }

@@ -3,12 +3,10 @@ import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fastifyStatic from '@fastify/static'
-import type { Config, House } from '#platform'
-
-type App = House['app']
+import type { Config, App } from '#platform'
 
 /** Each a folder of the build; the first is at `/`, the others at their name. */
-export const faces = ['mobile', 'console', 'screen', 'verify'] as const
+export const webApps = ['mobile', 'console', 'screen', 'verify'] as const
 
 /** Paths that belong to machines; a wrong one is not found rather than a page. */
 const notPages = /^\/(api|assets|health|ready|metrics|open311|open-data|feeds)(\/|$)/
@@ -40,8 +38,8 @@ export const pageHeaders = (nonce: string): Record<string, string> => ({
 })
 
 /** Adds the pages to the server. @param dist folder of the build */
-export async function serveFaces(app: App, dist: string, zone: Config['zone'] = 'extranet'): Promise<void> {
-  await app.register(fastifyStatic, {
+export async function servePages(http: App['http'], dist: string, zone: Config['zone'] = 'extranet'): Promise<void> {
+  await http.register(fastifyStatic, {
     root: dist,
     wildcard: false,
     index: false,
@@ -62,11 +60,11 @@ export async function serveFaces(app: App, dist: string, zone: Config['zone'] = 
     }
   }
   // The intranet has a console and nothing else.
-  const phone = zone === 'intranet' ? undefined : page(faces[0])
+  const phone = zone === 'intranet' ? undefined : page(webApps[0])
   const others = new Map<string | undefined, typeof phone>(
-    zone === 'intranet' ? [['console', page('intranet')]] : faces.slice(1).map((face) => [face, page(face)]),
+    zone === 'intranet' ? [['console', page('intranet')]] : webApps.slice(1).map((face) => [face, page(face)]),
   )
-  app.get('/*', (request, reply) => {
+  http.get('/*', (request, reply) => {
     const path = request.url.split('?')[0] ?? '/'
     // The dot of `/services/life.birth` is part of a code, and names no file.
     if (notPages.test(path) || /^(?!\/services\/).*\.[a-z0-9]{1,12}$/i.test(path)) return reply.callNotFound()

@@ -3,7 +3,7 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import type { WitnessPlace } from '#platform'
+import type { WitnessEndpoint } from '#platform'
 import { bareEnvironment } from './postgres/place.ts'
 
 const program = fileURLToPath(new URL('../witness/main.ts', import.meta.url))
@@ -13,7 +13,7 @@ const longestPauseMilliseconds = 60_000
 
 export interface StartedWitness {
   /** Where it answers; undefined while it starts. */
-  place(): WitnessPlace | undefined
+  place(): WitnessEndpoint | undefined
   /** Resolves when it answers or has ended. */
   ready: Promise<unknown>
   stop(): Promise<void>
@@ -24,7 +24,7 @@ export interface StartedWitness {
  */
 export function startWitness(dataDir: string): StartedWitness {
   let stopping = false
-  let place: WitnessPlace | undefined
+  let place: WitnessEndpoint | undefined
   let child = start()
 
   function start(): ChildProcess {
@@ -33,7 +33,7 @@ export function startWitness(dataDir: string): StartedWitness {
       execArgv: ['--max-semi-space-size=1', '--max-old-space-size=64'],
     })
     started.on('message', (message) => {
-      place = message as WitnessPlace
+      place = message as WitnessEndpoint
     })
     started.on('error', () => {})
     return started

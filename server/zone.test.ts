@@ -6,22 +6,22 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { removePassword, requestCode, signIn } from '#contract/portal/identity'
 import { listNotifications, putPush, putSms } from '#contract/portal/notifications'
-import { house, type TestHouse } from '#test-app'
-import { type House, newKeys, readConfig, sql, transact, writeKeys } from '#platform'
+import { createTestDatabase, type TestDatabase } from '#test-app'
+import { type App, newKeys, readConfig, sql, transact, writeKeys } from '#platform'
 import { openYigongli } from './open.ts'
 import { handOutPassword } from './cli/password.ts'
 import { Person, signInAs } from './test/person.ts'
 import { plantTree, smallTree } from './test/tree.ts'
 
-let place: TestHouse
+let place: TestDatabase
 let folder: string
 let settings: Record<string, string>
-let inner: House
+let inner: App
 let officer: Person
 const phone = '19700000001'
 
 beforeAll(async () => {
-  place = await house('intranet')
+  place = await createTestDatabase('intranet')
   folder = await mkdtemp(join(tmpdir(), 'yigongli-zone-'))
   settings = { DEMO: '0', DATABASE_URL: place.url, DATA_DIR: folder, KEY_FILE: join(folder, 'keys.json'), LOG_LEVEL: 'error' }
   writeKeys(join(folder, 'keys.json'), newKeys())

@@ -10,7 +10,7 @@ const names = { extranet: '外网', intranet: '内网' }
  * Marks a new database with the zone. A database in use is only read, so that a failed upgrade leaves it unchanged.
  * @throws Error when it belongs to the other zone
  */
-export async function mustBeOfZone(url: string, zone: Zone): Promise<void> {
+export async function assertZone(url: string, zone: Zone): Promise<void> {
   const client = new pg.Client({ connectionString: url })
   await client.connect()
   try {
@@ -39,3 +39,6 @@ async function findZone(client: pg.Client): Promise<Zone | undefined> {
   const hasAccounts = (await exists('platform.account')) && (await client.query('select from platform.account limit 1')).rowCount === 1
   return hasAccounts ? 'extranet' : undefined
 }
+
+/** @public @deprecated Use `assertZone`. */
+export { assertZone as mustBeOfZone }

@@ -1,11 +1,11 @@
 /** 居民意见 on a topic or a project. The community answers first, so that nothing is shown that insults or names somebody. */
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 import { type Procedure, procedure } from '../engine/procedure.ts'
 import { reason } from './community.ts'
 import { project } from './project.ts'
 import { topic } from './topic.ts'
 
-const sayOn = ({ code, area, group, basis, words: called }: Procedure, words: Sentence) =>
+const sayOn = ({ code, area, group, basis, words: called }: Procedure, words: LocalizedText) =>
   procedure({
     code: `${code}-say`,
     version: 1,

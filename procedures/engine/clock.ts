@@ -3,7 +3,7 @@
  * the day of the event does not, nor does the day on which a stop begins; the day on which it ends does. Working days follow the State Council's notice and
  * the local holidays of autonomous areas. A time in days or months that would end on a day of rest ends on the next working day. Source: 行政许可法 82, 45, 民法典 203.
  */
-import { addDays, addMonths, cite, dayOf, daysFrom, rule, type Sentence, type When, workDay } from '#rules'
+import { addDays, addMonths, cite, dayOf, daysFrom, rule, type LocalizedText, type RuleContext, workDay } from '#rules'
 import type { TimeRule, Within } from './procedure.ts'
 
 /** Minutes and hours (紧急工作时) run day and night, holidays too; working hours (工作时) while offices are open. Source: CJ/T 315-2009. */
@@ -27,7 +27,7 @@ export interface Due {
 }
 
 /** @throws Error when the rules state no such time: a mistake of the definition */
-export function timeOf(reference: Within, when: When): Time {
+export function timeOf(reference: Within, when: RuleContext): Time {
   if (typeof reference !== 'string') return { n: reference.n, unit: reference.unit }
   const [ruleId = '', name = ''] = reference.split('.')
   const stated = rule(ruleId, when).params[name] as Partial<Record<string, unknown>> | undefined
@@ -39,14 +39,14 @@ export function timeOf(reference: Within, when: When): Time {
 }
 
 /** The days before a time runs out on which somebody is reminded, the longest first. @throws Error when the rules state none */
-export function remindDaysOf(reference: TimeRule, when: When): number[] {
+export function remindDaysOf(reference: TimeRule, when: RuleContext): number[] {
   const [ruleId = '', name = ''] = reference.split('.')
   const days = rule(ruleId, when).params[name]
   if (!Array.isArray(days)) throw new Error(`${ruleId} states no days “${name}”`)
   return days.map(Number).toSorted((a, b) => b - a)
 }
 
-const unitWords: Readonly<Record<Time['unit'], (n: number) => Sentence>> = {
+const unitWords: Readonly<Record<Time['unit'], (n: number) => LocalizedText>> = {
   minutes: (n) => (n % 60 === 0 ? { zh: `${n / 60}小时`, en: `${n / 60} hours` } : { zh: `${n}分钟`, en: `${n} minutes` }),
   hours: (n) => ({ zh: `${n}小时`, en: `${n} hours` }),
   workingHours: (n) => ({ zh: `${n}个工作小时`, en: `${n} working hours` }),
@@ -55,10 +55,10 @@ const unitWords: Readonly<Record<Time['unit'], (n: number) => Sentence>> = {
   months: (n) => ({ zh: `${n}个月`, en: `${n} months` }),
 }
 
-export const timeInWords = ({ n, unit }: Time): Sentence => unitWords[unit](n)
+export const timeInWords = ({ n, unit }: Time): LocalizedText => unitWords[unit](n)
 
 /** Where a time is laid down: 《…》第二条. */
-export const sourceOf = (reference: Within): Sentence =>
+export const sourceOf = (reference: Within): LocalizedText =>
   typeof reference === 'string' ? cite(reference.split('.')[0] ?? '') : reference.source
 
 const natural = { working: true, provisional: false }

@@ -1,5 +1,5 @@
 /** A checked condition as it is run, on the phone and on the server alike: a small tree made from the CEL text (conditions.ts), without the CEL library. */
-export type Carried = readonly [op: string, ...args: unknown[]]
+export type CompiledCondition = readonly [op: string, ...args: unknown[]]
 
 type Names = Readonly<Record<string, unknown>>
 
@@ -20,9 +20,9 @@ const two: Readonly<Record<string, (a: never, b: never) => unknown>> = {
 }
 
 /** What asks for an answer that is not there yet is unknown, which is not yes. @throws Error on a tree that `conditions.ts` did not make */
-export function run(node: Carried, names: Names): unknown {
-  const [op, a, b, c] = node as readonly [string, Carried, Carried, Carried]
-  const of = (part: Carried) => run(part, names)
+export function run(node: CompiledCondition, names: Names): unknown {
+  const [op, a, b, c] = node as readonly [string, CompiledCondition, CompiledCondition, CompiledCondition]
+  const of = (part: CompiledCondition) => run(part, names)
   const known = two[op]
   if (known !== undefined) {
     const [one, other] = [of(a), of(b)]
@@ -36,7 +36,7 @@ export function run(node: Carried, names: Names): unknown {
     case '.':
       return (of(a) as Names | undefined)?.[b as unknown as string] ?? undefined
     case 'list':
-      return (node.slice(1) as Carried[]).map(of)
+      return (node.slice(1) as CompiledCondition[]).map(of)
     case '&&':
       return of(a) === true && of(b) === true
     case '||':
@@ -56,4 +56,4 @@ export function run(node: Carried, names: Names): unknown {
   }
 }
 
-export const holds = (condition: Carried, answers: Names): boolean => run(condition, { answers }) === true
+export const holds = (condition: CompiledCondition, answers: Names): boolean => run(condition, { answers }) === true

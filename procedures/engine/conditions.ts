@@ -3,8 +3,8 @@
  * text becomes the tree that `compiledCondition.ts` runs everywhere.
  */
 import { Environment } from '@marcbachmann/cel-js'
-import type { Sentence } from '#rules'
-import type { Carried } from './compiledCondition.ts'
+import type { LocalizedText } from '#rules'
+import type { CompiledCondition } from './compiledCondition.ts'
 import type { Condition, Field, Form, Procedure, Step } from './procedure.ts'
 import type { Register } from './register.ts'
 
@@ -30,7 +30,7 @@ const operators = ['||', '&&', '!_', '-_', '?:', '==', '!=', '<', '<=', '>', '>=
 const functions = ['size', 'startsWith', 'contains']
 
 export interface Trouble {
-  says: Sentence
+  says: LocalizedText
   /** The characters it speaks of. */
   from: number
   to: number
@@ -40,12 +40,12 @@ export interface Checked {
   troubles: readonly Trouble[]
   /** The answers it asks for. */
   fields: ReadonlySet<string>
-  carried: Carried
+  carried: CompiledCondition
 }
 
 const nothing = { fields: new Set<string>(), carried: ['value', false] as const }
 
-const notHere = (what: string): Sentence => ({ zh: `这里不能用“${what}”`, en: `“${what}” is not used here` })
+const notHere = (what: string): LocalizedText => ({ zh: `这里不能用“${what}”`, en: `“${what}” is not used here` })
 
 /** Checks conditions over the answers of these forms. */
 export function checker(forms: Readonly<Record<string, Form>>): (condition: Condition, gives?: 'bool' | 'double') => Checked {
@@ -69,7 +69,7 @@ function check(environment: Environment, condition: Condition, gives: 'bool' | '
   const troubles: Trouble[] = []
   const fields = new Set<string>()
   const tree = environment.parse(condition).ast as unknown as Node
-  const carry = (node: Node): Carried => {
+  const carry = (node: Node): CompiledCondition => {
     const { op, args, range } = node
     const parts = (Array.isArray(args) ? args : [args]) as [Node, Node, Node]
     const say = (what: string) => void troubles.push({ says: notHere(what), from: range.start, to: range.end })
@@ -105,25 +105,25 @@ const each = <From, To>(all: Readonly<Record<string, From>>, make: (one: From) =
 /** What makes trees of the conditions over these forms. @throws Error with the place of the first mistake in a condition */
 function carrying(code: string, forms: Readonly<Record<string, Form>>) {
   const checked = checker(forms)
-  const carry = (condition: Condition, gives?: 'double'): Carried => {
+  const carry = (condition: Condition, gives?: 'double'): CompiledCondition => {
     const { troubles, carried } = checked(condition, gives)
     const [first] = troubles
     if (first !== undefined) throw new Error(`${code}: ${pointAt(condition, first)}`)
     return carried
   }
-  const field = ({ when, must, reckoned, ...rest }: Field): Field<Carried> => ({
+  const field = ({ when, must, reckoned, ...rest }: Field): Field<CompiledCondition> => ({
     ...rest,
     ...(reckoned === undefined ? {} : { reckoned: carry(reckoned, 'double') }),
     ...(when === undefined ? {} : { when: carry(when) }),
     ...(must === undefined ? {} : { must: { ...must, hold: carry(must.hold) } }),
   })
-  return { carry, form: (fields: Form): Form<Carried> => each(fields, field) }
+  return { carry, form: (fields: Form): Form<CompiledCondition> => each(fields, field) }
 }
 
 /** The procedure with its conditions as trees. @throws Error with the place of the first mistake in a condition */
-export function compile(procedure: Procedure): Procedure<Carried> {
+export function compile(procedure: Procedure): Procedure<CompiledCondition> {
   const { carry, form } = carrying(procedure.code, procedure.forms)
-  const step = ({ when, whenBy, to, ...rest }: Step): Step<Carried> => ({
+  const step = ({ when, whenBy, to, ...rest }: Step): Step<CompiledCondition> => ({
     ...rest,
     ...(whenBy === undefined ? {} : { whenBy: each(whenBy, carry) }),
     ...(when === undefined ? {} : { when: carry(when) }),
@@ -133,7 +133,7 @@ export function compile(procedure: Procedure): Procedure<Carried> {
 }
 
 /** The same of a register. */
-export const compileRegister = (declared: Register): Register<Carried> => ({
+export const compileRegister = (declared: Register): Register<CompiledCondition> => ({
   ...declared,
   fields: carrying(declared.code, { fields: declared.fields }).form(declared.fields),
 })

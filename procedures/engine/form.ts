@@ -1,6 +1,6 @@
 /** Which questions of a form are asked now, and what is wrong with an answer, in one sentence each. The same on phone, console, paper and server. */
-import { checkIdentityNumber, isDay, type Sentence } from '#rules'
-import { type Carried, holds, run } from './compiledCondition.ts'
+import { checkIdentityNumber, isDay, type LocalizedText } from '#rules'
+import { type CompiledCondition, holds, run } from './compiledCondition.ts'
 import { encloses, isOutline, metresBetween, isSpot, mostCorners } from './ground.ts'
 import { consistsOf, isPerson } from './person.ts'
 import { type Attached, type Chosen, type Field, type Form, type Member, type Person, type Procedure, say } from './procedure.ts'
@@ -20,7 +20,7 @@ export const isKnown = ({ ageOf, reckoned, brought }: Pick<Field<unknown>, 'ageO
   (ageOf ?? reckoned ?? brought) !== undefined
 
 /** What is asked, given what has been answered. An answer to what is not asked counts for nothing, so neither does what depends on it. */
-export function asked(form: Form<Carried>, answers: Answers): [key: string, field: Field<Carried>][] {
+export function asked(form: Form<CompiledCondition>, answers: Answers): [key: string, field: Field<CompiledCondition>][] {
   const known: Record<string, unknown> = { ...answers }
   return Object.entries(form).filter(([key, field]) => {
     if (isKnown(field)) return false
@@ -32,7 +32,7 @@ export function asked(form: Form<Carried>, answers: Answers): [key: string, fiel
 
 export const isChosen = (value: unknown): value is Chosen => consistsOf(value, 'entryId', 'name', 'organisationId')
 /** A text that is `brought` may come in both languages. */
-export const isSentence = (value: unknown): value is Sentence => consistsOf(value, 'zh', 'en')
+export const isSentence = (value: unknown): value is LocalizedText => consistsOf(value, 'zh', 'en')
 export const isMember = (value: unknown): value is Member => consistsOf(value, 'memberId', 'name')
 
 /** Answers that name a member. */
@@ -54,7 +54,10 @@ export const chosenIn = (answers: Answers): [field: string, chosen: Chosen][] =>
   Object.entries(answers).flatMap(([field, value]): [string, Chosen][] => (isChosen(value) ? [[field, value]] : []))
 
 /** What a case is called among others of its kind: the first answer that lists show, else what all of them are. */
-export function calledIn({ forms, opens, words }: Pick<Procedure<Carried>, 'forms' | 'opens' | 'words'>, answers: Answers): string {
+export function calledIn(
+  { forms, opens, words }: Pick<Procedure<CompiledCondition>, 'forms' | 'opens' | 'words'>,
+  answers: Answers,
+): string {
   const [key = ''] = Object.entries(forms[opens.form] ?? {}).find(([, { listed, type }]) => listed === true && type === 'text') ?? []
   return typeof answers[key] === 'string' ? answers[key] : words.zh
 }
@@ -68,11 +71,11 @@ export function latestOf(said: readonly { form: Form<unknown>; answers: Answers 
 }
 
 /** Answers to what was asked and nothing else. */
-export const given = (form: Form<Carried>, answers: Answers): Record<string, unknown> =>
+export const given = (form: Form<CompiledCondition>, answers: Answers): Record<string, unknown> =>
   Object.fromEntries(asked(form, answers).flatMap(([key]): [string, unknown][] => (isEmpty(answers[key]) ? [] : [[key, answers[key]]])))
 
 /** The same with what follows from them. @param day of the answer, YYYY-MM-DD @param brought what the platform knows */
-export function filled(form: Form<Carried>, answers: Answers, day: string, brought: Answers = {}): Answers {
+export function filled(form: Form<CompiledCondition>, answers: Answers, day: string, brought: Answers = {}): Answers {
   const all = { ...given(form, answers), ...brought }
   for (const [key, { ageOf, reckoned }] of Object.entries(form)) {
     const person = ageOf === undefined ? undefined : all[ageOf]
@@ -98,7 +101,7 @@ interface Answering {
 }
 
 /** What is wrong with one answer; undefined when nothing is. */
-export function amissIn(key: string, field: Field<Carried>, answers: Answers, by: Answering = {}): Sentence | undefined {
+export function amissIn(key: string, field: Field<CompiledCondition>, answers: Answers, by: Answering = {}): LocalizedText | undefined {
   const { words, optional, must } = field
   const value = answers[key]
   if (isEmpty(value)) return optional === true ? undefined : say(`请回答：${words.zh}`, `Please answer: ${words.en}`)
@@ -106,7 +109,7 @@ export function amissIn(key: string, field: Field<Carried>, answers: Answers, by
   return fault ?? (must !== undefined && run(must.hold, { answers }) === false ? must.says : undefined)
 }
 
-function untimely({ words, short = words, notBefore, lies }: Field<Carried>, day: string, { today, byOffice }: Answering) {
+function untimely({ words, short = words, notBefore, lies }: Field<CompiledCondition>, day: string, { today, byOffice }: Answering) {
   if (today === undefined) return undefined
   if ((lies === 'ahead' || (notBefore === 'today' && byOffice !== true)) && day < today)
     return say(`“${short.zh}”已经过去，请选今天或以后的日子`, `“${short.en}” has passed: choose today or a later day`)
@@ -118,7 +121,7 @@ function untimely({ words, short = words, notBefore, lies }: Field<Carried>, day
 /** So many characters a text may have. */
 export const longestOf = ({ long }: { long?: true | undefined }): number => longest[long === true ? 'article' : 'answer']
 
-function misshapen(field: Field<Carried>, value: unknown): Sentence | undefined {
+function misshapen(field: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
   const { words, type, long, telephone, options = {} } = field
   if (type === 'person') return isPerson(value) ? personAmiss(value) : say('请填写姓名和身份证号', 'Give name and identity number')
   if (type === 'files') {
@@ -159,7 +162,7 @@ const widestMetres = 50_000
 /** Ten thousand million yuan, in 分. */
 const mostMoney = 1e12
 
-function numberAmiss({ words, type, between, fractions }: Field<Carried>, value: unknown): Sentence | undefined {
+function numberAmiss({ words, type, between, fractions }: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
   const isNumber = typeof value === 'number' && Number.isFinite(value) && value >= 0
   if (!isNumber || (type === 'money' && !Number.isInteger(value))) return say(`“${words.zh}”应当是数字`, `“${words.en}” must be a number`)
   if (type === 'money' && value > mostMoney) return say('金额太大了，请核对', 'The amount is too large; check it')
@@ -171,7 +174,7 @@ function numberAmiss({ words, type, between, fractions }: Field<Carried>, value:
     : say(`请写${least}到${most}之间的整数`, `Give a whole number from ${least} to ${most}`)
 }
 
-function outlineAmiss(value: unknown): Sentence | undefined {
+function outlineAmiss(value: unknown): LocalizedText | undefined {
   if (!isOutline(value))
     return say(
       `边界要有3到${mostCorners}个点，每个点先经度后纬度`,
@@ -184,7 +187,7 @@ function outlineAmiss(value: unknown): Sentence | undefined {
     : say('边界要围成一片，不能交叉，请沿着边依次点', 'A boundary encloses ground and does not cross itself; give its corners in order')
 }
 
-function personAmiss({ name, identityNumber, phone }: Person): Sentence | undefined {
+function personAmiss({ name, identityNumber, phone }: Person): LocalizedText | undefined {
   if (name.trim() === '' || name.length > 60) return say('请填写姓名', 'Give the name')
   const verdict = checkIdentityNumber(identityNumber)
   if (!verdict.ok) return verdict.reason
@@ -194,12 +197,12 @@ function personAmiss({ name, identityNumber, phone }: Person): Sentence | undefi
 }
 
 /** The first thing that is wrong with a form, and where. @param before what was answered to earlier forms */
-export function amiss(
-  form: Form<Carried>,
+export function findViolation(
+  form: Form<CompiledCondition>,
   answers: Answers,
   by: Answering = {},
   before: Answers = {},
-): { key: string; sentence: Sentence } | undefined {
+): { key: string; sentence: LocalizedText } | undefined {
   const earlier = Object.fromEntries(Object.entries(before).filter(([key]) => !Object.hasOwn(form, key)))
   const unknown = Object.keys(answers).find((key) => !Object.hasOwn(form, key))
   if (unknown !== undefined) return { key: unknown, sentence: say(`表里没有“${unknown}”这一项`, `The form does not ask for “${unknown}”`) }

@@ -1,5 +1,5 @@
 /** Reads the polygons of a GeoJSON file (RFC 7946). Points and lines are left out. */
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 import { isSpot, type Outline, rounded } from './ground.ts'
 
 export interface Boundary {
@@ -39,7 +39,7 @@ function boundaryOf(feature: unknown): Boundary {
 }
 
 /** @returns at least one boundary, or what is wrong with the file */
-export function boundariesIn(text: string): Boundary[] | Sentence {
+export function boundariesIn(text: string): Boundary[] | LocalizedText {
   let file: unknown
   try {
     file = JSON.parse(text)

@@ -2,8 +2,8 @@
  * Where a case stands, what may be done there, and what is late: read from its entries, never stored beside them. Pure, so that the server, a phone without
  * a network and a thousand random lives in a test all say the same.
  */
-import type { Sentence } from '#rules'
-import { type Carried, holds } from './compiledCondition.ts'
+import type { LocalizedText } from '#rules'
+import { type CompiledCondition, holds } from './compiledCondition.ts'
 import { type Due, dueAfter, isExact, momentAfter, type Stop, type Time, timeInWords, timeOf, units } from './clock.ts'
 import { type Answers, isChosen, isEmpty, latestOf } from './form.ts'
 import { list, type Procedure, say, type Step, type Within } from './procedure.ts'
@@ -41,12 +41,12 @@ export interface Act {
   at?: string
 }
 
-type Defined = Procedure<Carried>
+type Defined = Procedure<CompiledCondition>
 
 export const stateOf = ({ entries }: Pick<Life, 'entries'>): string => entries.at(-1)?.state ?? ''
 
 /** Steps that a case waits for in a state, in the order of the definition; what may be done at any time, follows from another case or is owed beside it is not among them. */
-export const stepsAt = ({ steps }: Pick<Defined, 'steps'>, state: string): [name: string, step: Step<Carried>][] =>
+export const stepsAt = ({ steps }: Pick<Defined, 'steps'>, state: string): [name: string, step: Step<CompiledCondition>][] =>
   Object.entries(steps).filter(
     ([, { from, anytime, follows, owed }]) => (anytime ?? follows ?? owed) === undefined && list(from).includes(state),
   )
@@ -81,7 +81,7 @@ const openedOn = ({ entries }: Life): string => entries[0]?.on ?? ''
 const time = (reference: Within, life: Life): Time => timeOf(reference, { on: openedOn(life), at: life.at })
 
 /** Why this may not be done; undefined when it may. Whether `who` really stands on that side is for the caller to know. */
-export function refusalOf(procedure: Defined, life: Life, { step: name, side, who, on, at: now }: Act): Sentence | undefined {
+export function refusalOf(procedure: Defined, life: Life, { step: name, side, who, on, at: now }: Act): LocalizedText | undefined {
   const step = procedure.steps[name]
   const { entries, answers, at } = life
   if (step === undefined) return say('没有这一步。', 'There is no such step.')
@@ -148,11 +148,11 @@ export function after(procedure: Defined, life: Life, act: Act, answers: Answers
 }
 
 /** Has the step been taken that it comes after, where no time is given between them? */
-const hasCome = ({ notBefore }: Step<Carried>, { entries }: Life): boolean =>
+const hasCome = ({ notBefore }: Step<CompiledCondition>, { entries }: Life): boolean =>
   notBefore === undefined || notBefore.time !== undefined || entries.some(({ step }) => step === notBefore.after)
 
 /** The entry from which on a step is owed: the first after which it could be taken. */
-function owedSince({ owed, from, when }: Step<Carried>, { entries }: Life): Entry | undefined {
+function owedSince({ owed, from, when }: Step<CompiledCondition>, { entries }: Life): Entry | undefined {
   if (owed === undefined) return undefined
   const known = {}
   return entries.find(({ state, answers }) => {
@@ -162,7 +162,7 @@ function owedSince({ owed, from, when }: Step<Carried>, { entries }: Life): Entr
 }
 
 /** Steps that are owed now, beside what the case waits for. */
-const owedNow = ({ steps }: Defined, life: Life): [name: string, step: Step<Carried>][] =>
+const owedNow = ({ steps }: Defined, life: Life): [name: string, step: Step<CompiledCondition>][] =>
   Object.entries(steps).filter(
     ([name, step]) =>
       owedSince(step, life) !== undefined && list(step.from).includes(stateOf(life)) && !life.entries.some((entry) => entry.step === name),
@@ -198,7 +198,7 @@ export function isThere(procedure: Defined, side: string, life: Life): boolean {
 }
 
 /** Where a step leads from a state. */
-function leadsTo({ to }: Pick<Step<Carried>, 'to'>, from: string, answers: Answers): string {
+function leadsTo({ to }: Pick<Step<CompiledCondition>, 'to'>, from: string, answers: Answers): string {
   const state = typeof to === 'string' ? to : to.find(({ when }) => when === undefined || holds(when, answers))?.to
   return state === undefined || state === 'same' ? from : state
 }
@@ -242,7 +242,7 @@ function chosenAnew(procedure: Defined, life: Life, side: string, choice: Entry)
 }
 
 /** @param life with the answers of this step, without its entry */
-function placeAfter(procedure: Defined, step: Step<Carried>, life: Life, entry: Omit<Entry, 'state'>): string {
+function placeAfter(procedure: Defined, step: Step<CompiledCondition>, life: Life, entry: Omit<Entry, 'state'>): string {
   const here = stateOf(life)
   const to = leadsTo(step, here, life.answers)
   const isForAll = (step.each ?? step.leaves ?? step.for) === undefined && to !== here
@@ -297,7 +297,7 @@ export interface Wait {
 }
 
 /** What `stands` says, in words. */
-export const standsInWords = ({ states, steps, words }: Defined, stands: string): Sentence =>
+export const standsInWords = ({ states, steps, words }: Defined, stands: string): LocalizedText =>
   states[stands]?.words ?? steps[stands]?.owed?.words ?? words
 
 /** How long the case may stand in a state, with what was added to it; undefined where no time is given. */
@@ -374,7 +374,7 @@ export function machineStep(procedure: Defined, life: Life, today: string): stri
 }
 
 export interface Clock {
-  words: Sentence
+  words: LocalizedText
   /** The first day of its time; null before it begins. */
   since: string | null
   time: Time
@@ -384,7 +384,7 @@ export interface Clock {
   /** The stops that lie behind it, which were not counted. */
   stops: readonly Stop[]
   /** Why it stands still. */
-  stopped: Sentence | null
+  stopped: LocalizedText | null
 }
 
 /** The clocks of the whole, the promised one first. */

@@ -3,9 +3,9 @@
  * how long it may take (times, which are rules). Conditions are CEL over `answers`; `C` is the text where one is written, a checked tree where it is run.
  */
 import type { Permission } from '#contract/roles'
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 
-export const say = (zh: string, en: string): Sentence => ({ zh, en })
+export const say = (zh: string, en: string): LocalizedText => ({ zh, en })
 
 /** CEL, checked against the forms (conditions.ts). */
 export type Condition = string
@@ -14,7 +14,7 @@ export type Condition = string
 export type TimeRule = `${string}.${string}`
 
 /** A time in the rules, or one that a service item states itself, with where it stands. */
-export type Within = TimeRule | { n: number; unit: 'workingDays' | 'days'; source: Sentence }
+export type Within = TimeRule | { n: number; unit: 'workingDays' | 'days'; source: LocalizedText }
 
 /** `service` of `service.birth-certificate`: all items are one kind where cases are counted and rights are given. Other procedures are their own kind. */
 export const kindOf = (code: string): string => code.split('.')[0] ?? code
@@ -81,11 +81,11 @@ export type Found = 'communities' | 'units' | 'resources' | 'committees' | 'bran
 
 export interface Field<C = Condition> {
   /** The question. */
-  words: Sentence
+  words: LocalizedText
   /** What the answer is called where nobody is asked: on papers. */
-  short?: Sentence
+  short?: LocalizedText
   type: (typeof fieldTypes)[number]
-  options?: Readonly<Record<string, Sentence>>
+  options?: Readonly<Record<string, LocalizedText>>
   /**
    * For an `entry`: a register whose entries others may use (`naming`: those of the own organisation alone in which whoever asks stands under that question; `anywhere`: of other counties too); or a kind of case of which those are shown that are open to them;
    * or organisations and offices: one's own, those above it and those below; or what is `found` for the case (server/modules/core/cases/community.ts);
@@ -114,7 +114,7 @@ export interface Field<C = Condition> {
   /** Asked only when this holds. */
   when?: C
   /** It may look at earlier forms too; the server alone then knows whether it holds. */
-  must?: { hold: C; says: Sentence }
+  must?: { hold: C; says: LocalizedText }
   /**
    * Of a day: it has not passed when the question is answered, in China's time. An office may give one that has, since it also writes down later what was
    * said.
@@ -132,12 +132,12 @@ export interface Field<C = Condition> {
   from?: string
   /** Not asked but known: the number that follows from the other answers of the form. */
   reckoned?: C
-  /** Not asked: the module that owns the procedure knows it (server/modules/core/cases/workflow/stepHooks.ts). A text it may give as a `Sentence`. */
+  /** Not asked: the module that owns the procedure knows it (server/modules/core/cases/workflow/stepHooks.ts). A text it may give as a `LocalizedText`. */
   brought?: true
   /** Shown in lists of cases, in the order of the form. */
   listed?: true
   /** Why it is asked, in words a resident understands. Compulsory in forms of the applicant. */
-  why?: Sentence
+  why?: LocalizedText
 }
 
 export type Form<C = Condition> = Readonly<Record<string, Field<C>>>
@@ -177,10 +177,10 @@ export function belongsTo({ sides }: Pick<Procedure<unknown>, 'sides'>): 'organi
 export const isOfOrganisation = (defined: Pick<Procedure<unknown>, 'sides'>): boolean => belongsTo(defined) === 'organisation'
 
 export interface State {
-  words: Sentence
+  words: LocalizedText
   end?: 'done' | 'refused' | 'withdrawn'
   /** The clocks of the whole stand still here; the reason is shown. */
-  stops?: Sentence
+  stops?: LocalizedText
   within?: Within
   /** No rule gives it a time, and nobody is late here: all its steps are `anytime`, and its module says when they are due. */
   untimed?: true
@@ -199,7 +199,7 @@ export interface State {
   /** While it stands here it can be read: by everybody, or by those at the organisation and below it. */
   shown?: 'everybody' | 'below'
   /** The paper that whoever comes here is given. */
-  paper?: Sentence
+  paper?: LocalizedText
   /** That paper is a certificate: it is signed and verifies, for so many months if they are given. */
   certificate?: { validMonths?: number }
   /**
@@ -221,7 +221,7 @@ export interface State {
 }
 
 export interface Step<C = Condition> {
-  words: Sentence
+  words: LocalizedText
   from: string | readonly string[]
   /** Several: the first whose condition holds; the last has none. `same` keeps the state. */
   to: string | readonly { when?: C; to: string }[]
@@ -243,7 +243,7 @@ export interface Step<C = Condition> {
    * It is owed once, beside whatever the case waits for, from the first moment at which it could be taken and whatever is answered later. Give it a side of
    * its own. `words`: what that side reads on 今天.
    */
-  owed?: { words: Sentence; within: TimeRule }
+  owed?: { words: LocalizedText; within: TimeRule }
   /** Open to its sides as long as the case stands there; nobody waits for it. */
   anytime?: true
   when?: C
@@ -272,7 +272,7 @@ export interface Step<C = Condition> {
   /** Makes the clocks of the whole longer. */
   extends?: TimeRule
   /** Though the case stays where it stands, the applicant is told of it and given this paper. */
-  paper?: Sentence
+  paper?: LocalizedText
   /** Clocks of the whole that begin with this step run from the day the case came into this state: after silence the time counts from the receipt. */
   asOf?: string
   /** May be taken for many cases together; each succeeds or fails by itself. */
@@ -296,19 +296,19 @@ export interface Procedure<C = Condition> {
   code: string
   /** A published version never changes; a case keeps its own. */
   version: number
-  words: Sentence
+  words: LocalizedText
   /** What is said to whoever reads about something and may begin this; `words` unless told. */
-  invites?: Sentence
+  invites?: LocalizedText
   /** The work area in which its people look for it; services unless told. */
   area?: 'membership' | 'education' | 'governance' | 'talent' | 'data'
   /** Under what it stands in a work area that has many kinds. */
-  group?: Sentence
+  group?: LocalizedText
   /** For whom it is and what they get, in two sentences. */
-  about: Sentence
+  about: LocalizedText
   /** The rule that it follows, for its citation. */
   basis: string
   /** The law that is cited instead, where it is no rule of the platform. */
-  source?: Sentence
+  source?: LocalizedText
   sides: Readonly<Record<string, Side>>
   /** Whoever asks stays unknown: its own module opens it and acts for them by a token. It is not offered and not counted among other cases. */
   sealed?: true
@@ -350,7 +350,7 @@ export interface Procedure<C = Condition> {
    */
   once?: 'year' | 'at a time'
   /** Whoever opens it for themselves by a side that is `named` is not asked who they are. `words`: what the time line calls it, unless the usual. */
-  opens: { by: string | readonly string[]; form: string; state: string; words?: Sentence }
+  opens: { by: string | readonly string[]; form: string; state: string; words?: LocalizedText }
   /** Whoever may do this at the organisation reads every case; without it, those alone who stand on a side. */
   readers?: Permission
   /** The question by whose answer cases are filed, such as the year: lists are cut by it. Others are filed under the year in which they were opened. */
@@ -358,7 +358,7 @@ export interface Procedure<C = Condition> {
   states: Readonly<Record<string, State>>
   steps: Readonly<Record<string, Step<C>>>
   /** Clocks of the whole, from first coming into `since`, or into one of several, to any end; the promised one first. */
-  whole: readonly { words: Sentence; since: string | readonly string[]; within: Within }[]
+  whole: readonly { words: LocalizedText; since: string | readonly string[]; within: Within }[]
 }
 
 type Names<T> = Extract<keyof T, string>

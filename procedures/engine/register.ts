@@ -1,12 +1,12 @@
 /** A register 名册 as data: what exists rather than happens, such as rooms and teachers. It asks the questions of forms (PROCEDURES.md §2). */
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 import type { Condition, Form } from './procedure.ts'
 
 export interface Register<C = Condition> {
   code: string
-  words: Sentence
+  words: LocalizedText
   /** What is written down here and what for, in a sentence. */
-  about: Sentence
+  about: LocalizedText
   /** Who keeps one: party organisations, agencies, or both unless told. */
   keptBy?: 'party' | 'agencies'
   /** Others may choose from it in their answers: everybody can read what its entries are called. */

@@ -1,5 +1,5 @@
 /** Finding what can be applied for by characters, pinyin or initials: the same on the server, a phone and a counter without a network. */
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 
 /** Without spaces, and without the apostrophes that an input method puts between syllables. */
 const plain = (text: string) => text.replaceAll(/[\s'’]/g, '').toLowerCase()
@@ -10,7 +10,7 @@ export interface Findable {
 }
 
 /** What something is found by; made once where there are thousands. @param spelt its name in pinyin and by its initials */
-export const findable = (name: Sentence, about?: Sentence, spelt = ''): Findable => ({
+export const findable = (name: LocalizedText, about?: LocalizedText, spelt = ''): Findable => ({
   names: [name.zh, name.en, ...spelt.split(' ')].map(plain),
   about: plain(`${name.zh}|${name.en}|${about?.zh ?? ''}|${about?.en ?? ''}`),
 })

@@ -1,6 +1,6 @@
 /** A register goes out to a sheet and comes back the same, also as people write it: other words for a day, no columns for what they leave alone. */
 import { expect, test } from 'vitest'
-import { amiss, answersIn, cellOf, headOf, inParts, versionHead } from '../index.ts'
+import { findViolation, answersIn, cellOf, headOf, inParts, versionHead } from '../index.ts'
 import { registers } from '../definitions.ts'
 
 const equipment = registers.find(({ code }) => code === 'equipment')?.fields ?? {}
@@ -47,7 +47,7 @@ test('people write days, choices and columns in their own way', () => {
     { line: 3, unit: '甲村', answers: { name: '音箱', kind: 'OTHER', works: 'YES', boughtOn: '2025-03-01' } },
     { line: 5, unit: '', answers: { kind: '喇叭', boughtOn: '去年' } },
   ])
-  expect(rows.map(({ answers }) => amiss(equipment, answers)?.key)).toEqual([undefined, 'kind'])
+  expect(rows.map(({ answers }) => findViolation(equipment, answers)?.key)).toEqual([undefined, 'kind'])
   expect(answersIn(equipment, [['名称'], ['广播']]).lacks).toEqual(['类别', '状况'])
 })
 
@@ -67,7 +67,7 @@ test('spots and outlines come back to the last digit, also as people type them; 
     ['（１０１.52，25.05）', outline],
   ])
   expect(rows.map((row) => row.answers)).toEqual([answers, answers])
-  expect(amiss(fields, answers)).toBeUndefined()
+  expect(findViolation(fields, answers)).toBeUndefined()
   expect(inParts(Array.from({ length: 15 }, () => rows).flat(), 500).map((part) => part.length)).toEqual([19, 11])
   expect(inParts(rows, 1)).toHaveLength(2)
 })

@@ -1,5 +1,5 @@
 /** A register as a sheet of Excel: a column for each question, in the words people read, the same on the way out and in. */
-import type { Carried } from './compiledCondition.ts'
+import type { CompiledCondition } from './compiledCondition.ts'
 import { type Answers, isMember } from './form.ts'
 import { groundAsText, groundIn } from './ground.ts'
 import type { Field, Form } from './procedure.ts'
@@ -12,10 +12,10 @@ export const untilHead = '用到哪天'
 /** The version of the entry that was written out: so a sheet that has lain about does not put back what has changed since. */
 export const versionHead = '版本（不要改）'
 
-export const headOf = ({ short, words }: Field<Carried>): string => (short ?? words).zh
+export const headOf = ({ short, words }: Field<CompiledCondition>): string => (short ?? words).zh
 
 /** An answer as a cell: options by their Chinese words, days as days. */
-export function cellOf({ type, options = {} }: Field<Carried>, value: unknown): Exclude<Cell, boolean> {
+export function cellOf({ type, options = {} }: Field<CompiledCondition>, value: unknown): Exclude<Cell, boolean> {
   if (value === undefined) return null
   if (type === 'day') return new Date(`${value as string}T00:00:00Z`)
   if (type === 'yes/no') return value === true ? '是' : '否'
@@ -59,7 +59,7 @@ export function dayIn(text: string): string {
 export const noEnd = /^(|长期|长期有效|长期使用|永久|不限|无|[-—/]+)$/
 
 /** What a cell says as an answer. What cannot be read stays as it is, so that `amiss` says so. */
-export function answerIn({ type, telephone, options = {} }: Field<Carried>, text: string): unknown {
+export function answerIn({ type, telephone, options = {} }: Field<CompiledCondition>, text: string): unknown {
   if (type === 'day') return dayIn(text)
   if (telephone === true)
     return narrow(text)
@@ -98,7 +98,7 @@ const mostAbove = 20
  * @returns `asks`: the questions that have a column; `lacks`: columns of questions that must be answered and are not there
  */
 export function answersIn(
-  fields: Form<Carried>,
+  fields: Form<CompiledCondition>,
   sheet: readonly (readonly Cell[])[],
 ): { rows: SheetRow[]; asks: string[]; lacks: string[]; unknown: string[] } {
   const texts = sheet.map((row) => row.map(textIn))

@@ -2,10 +2,10 @@
 import { ethnicities } from '#contract/codes'
 import { type FactKind, levels } from '#contract/intranet/personnel'
 import { grades } from '#rules/grades'
-import type { Carried } from '../engine/compiledCondition.ts'
+import type { CompiledCondition } from '../engine/compiledCondition.ts'
 import { type Field, type Form, say } from '../engine/procedure.ts'
 
-type Asked = Field<Carried>
+type Asked = Field<CompiledCondition>
 const optional = { optional: true } as const
 const text = (zh: string, en: string, more: Partial<Asked> = {}): Asked => ({ words: say(zh, en), type: 'text', ...more })
 const past = (zh: string, en: string, more: Partial<Asked> = {}): Asked => ({ words: say(zh, en), type: 'day', lies: 'back', ...more })
@@ -17,7 +17,7 @@ const oneOf = (zh: string, en: string, options: NonNullable<Asked['options']>, m
 })
 const paper = text('文号', 'Number of the paper', optional)
 
-export const factForms: Readonly<Record<FactKind, Form<Carried>>> = {
+export const factForms: Readonly<Record<FactKind, Form<CompiledCondition>>> = {
   PARTICULARS: {
     bornOn: past('出生日期', 'Born on'),
     ethnicity: oneOf('民族', 'Ethnicity', ethnicities.words),

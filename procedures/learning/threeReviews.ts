@@ -2,7 +2,7 @@
  * 三审三校: whatever is published is read three times, each time by another person, who also proofreads it, and never by its author. A review is one step with its
  * verdict, so that whoever judged once, whichever way, keeps to that review when it comes back corrected. Where an organisation has too few people, its superior reads.
  */
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 
 export const sides = { staff: { may: 'take:case' }, head: { may: 'decide:case' }, machine: 'machine' } as const
 
@@ -67,7 +67,7 @@ export const states = {
 export const hasPassed = 'answers.verdict == "PASS"'
 
 const review = <const From extends string, const Not extends string, const To extends readonly { when: string; to: string }[]>(
-  words: Sentence,
+  words: LocalizedText,
   from: From,
   notWhoDid: readonly Not[],
   to: To,

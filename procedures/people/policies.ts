@@ -2,7 +2,7 @@
  * What the holder of a talent card may claim, and why. Every policy here is an EXAMPLE: that such cards carry services is common knowledge (domain.md §8.3),
  * but no document was at hand for what they are or who gets them. An office puts its own here, each with its `source`.
  */
-import { addMonths, dated, type Sentence } from '#rules'
+import { addMonths, dated, type LocalizedText } from '#rules'
 import { say, type TimeRule } from '../engine/procedure.ts'
 import type { Track } from './tracks.ts'
 
@@ -16,14 +16,14 @@ export interface Holder {
 }
 
 interface Policy {
-  words: Sentence
-  gives: Sentence
+  words: LocalizedText
+  gives: LocalizedText
   /** All that are named must hold. `level`: this one or a higher; `months`: after the first day of the card. */
   needs: { level?: 1 | 2; underAge?: number; months?: number }
   /** From the day on which a contact was named. */
   within: TimeRule
   /** The document that promises it; null for an example. */
-  source: Sentence | null
+  source: LocalizedText | null
 }
 
 const [quick, slow] = ['TALENT-SERVICE.answer', 'TALENT-SERVICE.decide'] as const
@@ -81,8 +81,8 @@ export const policies: Readonly<Record<string, Policy>> = {
 }
 
 /** May they claim it that day? `why` names each condition that holds, or else each that does not. */
-export function matchPolicy({ needs }: Policy, { track, age, since }: Holder, on: string): { holds: boolean; why: Sentence } {
-  const found: [holds: boolean, says: Sentence][] = []
+export function matchPolicy({ needs }: Policy, { track, age, since }: Holder, on: string): { holds: boolean; why: LocalizedText } {
+  const found: [holds: boolean, says: LocalizedText][] = []
   if (needs.level !== undefined) {
     const [zh, en] = [
       `第${needs.level}层次${needs.level === 1 ? '' : '及以上'}`,

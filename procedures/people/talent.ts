@@ -2,7 +2,7 @@
  * 兴滇英才支持计划: applied for by the person, recommended where they work, checked by county and prefecture, judged on the intranet, shown to everybody, awarded,
  * and followed each year until the support ends. What experts think of anybody stands nowhere here: it belongs on the intranet (domain.md §8.3, §11.7).
  */
-import { everywhere } from '#rules'
+import { nationalDefault } from '#rules'
 import { timeOf } from '../engine/clock.ts'
 import { procedure } from '../engine/procedure.ts'
 import { tracksHere } from './tracks.ts'
@@ -221,7 +221,7 @@ export const talent = procedure({
     AWARDED: {
       words: { zh: '已入选，支持中', en: 'Supported' },
       paper: { zh: '人才服务卡', en: 'Talent card' },
-      certificate: { validMonths: timeOf('TALENT-TERM.full', everywhere).n },
+      certificate: { validMonths: timeOf('TALENT-TERM.full', nationalDefault).n },
       within: 'TALENT-TIMES.yearly',
       otherwise: 'askFirst',
     },

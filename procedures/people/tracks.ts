@@ -1,9 +1,9 @@
 /** The tracks 专项 of 兴滇英才支持计划: ten for people in three levels, one for teams. Source: 实施办法 (云党人才〔2022〕1号), domain.md §8.3. */
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 import { say } from '../engine/procedure.ts'
 
 export interface Track {
-  words: Sentence
+  words: LocalizedText
   /** The first is the highest; a team has none. */
   level: 1 | 2 | 3 | null
   /** How long it is supported. */
@@ -29,6 +29,6 @@ export const tracks: Readonly<Record<string, Track>> = {
 }
 
 /** Those that are applied for here, as the options of a question. All have the full term. */
-export const tracksHere: Readonly<Record<string, Sentence>> = Object.fromEntries(
+export const tracksHere: Readonly<Record<string, LocalizedText>> = Object.fromEntries(
   Object.entries(tracks).flatMap(([code, { words, elsewhere }]) => (elsewhere === true ? [] : [[code, words]])),
 )

@@ -2,7 +2,7 @@
  * What can be reported: events 事件 (E) and components 部件 (C) in the classes of GB/T 30428.2. E0101 to E0106 are the standard's own sub-classes; the other
  * numbers, all times and who usually answers are a proposal that each county changes in its book (routing.ts). A code is never taken away.
  */
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 
 /** Who can be given a report: a department of the county by its matter, the township, or the village or community. */
 export const units = {
@@ -38,7 +38,7 @@ export const timeUnits = {
 }
 
 /** By the first three characters of a code. */
-export const groups: Readonly<Record<string, Sentence>> = {
+export const groups: Readonly<Record<string, LocalizedText>> = {
   E01: { zh: '市容环境', en: 'Clean surroundings' },
   E02: { zh: '宣传广告', en: 'Signs and bills' },
   E03: { zh: '施工管理', en: 'Building sites' },
@@ -53,7 +53,7 @@ export const groups: Readonly<Record<string, Sentence>> = {
 
 export interface Category {
   code: string
-  words: Sentence
+  words: LocalizedText
   unit: Unit
   time: number
   timeIn: keyof typeof timeUnits

@@ -1,11 +1,11 @@
 /** How anything of the catalogue is applied for and received, one item or several together: the form, and what may happen before it is accepted. */
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 import { type Field, type Form, say, type State, type Step } from '../engine/procedure.ts'
 import { questions as usual } from './catalogue/questions.ts'
 import { deliveries, type Item, type Paper } from './item.ts'
 
 /** 《社会救助暂行办法》第十一条. Titles of laws are not translated. */
-export function cited(basis: string): Sentence {
+export function cited(basis: string): LocalizedText {
   const title = basis.replace(/^(.+?)( (第.+))?$/, '《$1》$3')
   return say(title, title)
 }

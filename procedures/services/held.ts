@@ -3,7 +3,7 @@
  * made before it is asked for, so 4,760 items cost a start nothing.
  */
 import { dayOf } from '#rules'
-import type { Carried } from '../engine/compiledCondition.ts'
+import type { CompiledCondition } from '../engine/compiledCondition.ts'
 import { compile } from '../engine/conditions.ts'
 import { type Procedure, say } from '../engine/procedure.ts'
 import { examplesOf } from './catalogue/examples.ts'
@@ -32,7 +32,7 @@ const shippedItems = (): ReadonlyMap<string, Item> =>
   ))
 
 let later = new Map<string, Item[]>()
-const made = new Map<string, Procedure<Carried>>()
+const made = new Map<string, Procedure<CompiledCondition>>()
 /** Of the few days that were asked for last. */
 const onDays = new Map<string, readonly Item[]>()
 const mostDays = 4
@@ -98,7 +98,7 @@ export const findLife = (code: string, version?: number): Life | undefined =>
 export const livesOn = (day: string): Life[] => lives.flatMap((life) => chosen(versionsOfLife(life), undefined, day) ?? [])
 
 /** The procedure of an item, of its past cases, or of one thing in life. */
-export function findHeld(code: string, version?: number): Procedure<Carried> | undefined {
+export function findHeld(code: string, version?: number): Procedure<CompiledCondition> | undefined {
   const isPast = code.startsWith(pastCodeOf(''))
   const found = findItem(isPast ? code.replace(pastCodeOf(''), 'service.') : code, version) ?? findLife(code, version)
   if (found === undefined) return undefined

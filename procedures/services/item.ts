@@ -4,7 +4,7 @@
  */
 import type { matters } from '#contract/directory/agencies'
 import { vocabulary } from '#contract/vocabulary'
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 import type { Field } from '../engine/procedure.ts'
 
 /** 事项类型. Source: 国发〔2022〕5号. */
@@ -56,7 +56,7 @@ export const deliveries = vocabulary({
 
 export type Matter = (typeof matters)[number]
 
-const holders: Partial<Record<Matter, Sentence>> = {
+const holders: Partial<Record<Matter, LocalizedText>> = {
   CIVIL_AFFAIRS: { zh: '民政部门', en: 'The civil affairs office' },
   DISABILITY: { zh: '残联', en: 'The federation of disabled people' },
   LABOUR: { zh: '人社部门', en: 'The labour office' },
@@ -72,7 +72,7 @@ const holders: Partial<Record<Matter, Sentence>> = {
 }
 
 /** Who holds a paper, as a guide calls them. */
-export const holderOf = (matter: Matter): Sentence => holders[matter] ?? { zh: '主管部门', en: 'The department' }
+export const holderOf = (matter: Matter): LocalizedText => holders[matter] ?? { zh: '主管部门', en: 'The department' }
 
 export interface Limit {
   n: number
@@ -82,7 +82,7 @@ export interface Limit {
 /** A material 申请材料. Papers of the same key are the same paper in every item. */
 export interface Paper {
   key: string
-  name: Sentence
+  name: LocalizedText
   /** The law that asks for it, as in `Item.basis`. */
   basis: string
   /** Who holds it already: it is not asked for, and the guide says why. Source: 国务院令716号 7. */
@@ -98,7 +98,7 @@ export interface Paper {
 /** What the form asks beside who it is for. Questions of the same key are the same question in every item: one thing in life asks them once. */
 export type Question = Pick<Field, 'words' | 'short' | 'options' | 'optional' | 'between' | 'fractions' | 'lies' | 'telephone'> & {
   type: 'text' | 'number' | 'money' | 'day' | 'yes/no' | 'one of' | 'some of' | 'account' | 'person'
-  why: Sentence
+  why: LocalizedText
 }
 
 export interface Item {
@@ -111,9 +111,9 @@ export interface Item {
   status: (typeof itemStatuses)[number]
   /** 基本编码, as the province gives it; nothing is computed from it. */
   basicCode?: string
-  name: Sentence
+  name: LocalizedText
   /** For whom it is and what they get, in a sentence or two. */
-  about: Sentence
+  about: LocalizedText
   type: (typeof itemTypes)[number]
   /** A key of `categories` (catalogue/categories.ts). */
   category: string
@@ -123,9 +123,9 @@ export interface Item {
   /** 设定和实施依据: titles without 《》, the first sets the item up. An article follows after a blank: `社会救助暂行办法 第十一条`. */
   basis: readonly string[]
   /** 受理条件, each with the law that lays it down, as in `basis`. */
-  conditions: readonly { says: Sentence; basis: string }[]
+  conditions: readonly { says: LocalizedText; basis: string }[]
   /** 情形: at most five, on which papers depend; each a statement that is true of somebody or not. */
-  situations?: Readonly<Record<string, Sentence>>
+  situations?: Readonly<Record<string, LocalizedText>>
   papers: readonly Paper[]
   questions?: Readonly<Record<string, Question>>
   /** 法定时限, from the acceptance. */
@@ -141,7 +141,7 @@ export interface Item {
   /** `rates`: the wording of a fee that is not one fixed amount. It is shown in place of `fen`. */
   fee?: { fen: number; basis: string; rates?: string }
   /** What is issued, a certificate that verifies; `key` is that of the paper as which other items ask for it. Absent: a notice of the decision. */
-  result?: { key: string; name: Sentence; validMonths?: number }
+  result?: { key: string; name: LocalizedText; validMonths?: number }
   deliveries: readonly (typeof deliveries)[number][]
   /** Journeys to the county town: those it took before there were stations, and those that are still needed. */
   trips: { before: number; now: number }

@@ -1,9 +1,9 @@
 /** What is different between two versions of an item, in sentences for whoever agrees to it and whoever looks it up later. */
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 import type { Item } from './item.ts'
 import { type Element, entriesOf, factsOf, flag, inOneLine, nameOf, type Part, partNames, parts, saidOf } from './itemElements.ts'
 
-function changeOf(element: Element, before: object, after: object): Sentence[] {
+function changeOf(element: Element, before: object, after: object): LocalizedText[] {
   const { head, kind } = element
   const [was, is] = [before, after].map((entry) => saidOf(entry, element)).map((said) => said && inOneLine(said))
   if (was?.zh === is?.zh && was?.en === is?.en) return []
@@ -15,7 +15,7 @@ function changeOf(element: Element, before: object, after: object): Sentence[] {
   return [{ zh, en }]
 }
 
-function changesOfList(part: Part, before: Item, after: Item): Sentence[] {
+function changesOfList(part: Part, before: Item, after: Item): LocalizedText[] {
   const { name: list, elements } = parts[part]
   const keyed = (item: Item) => new Map(entriesOf(item, part).map((entry) => [saidOf(entry, elements[0])?.zh, entry]))
   const [was, is] = [keyed(before), keyed(after)]
@@ -39,13 +39,13 @@ function changesOfList(part: Part, before: Item, after: Item): Sentence[] {
 }
 
 /** Empty exactly when both say the same; version and first day are no difference. */
-export const differenceOf = (before: Item, after: Item): Sentence[] =>
+export const differenceOf = (before: Item, after: Item): LocalizedText[] =>
   partNames.flatMap((part) =>
     part === 'item' ? parts.item.elements.flatMap((element) => changeOf(element, before, after)) : changesOfList(part, before, after),
   )
 
 /** All that a new item says, in the same way. */
-export const additionOf = (item: Item): Sentence[] => [
+export const additionOf = (item: Item): LocalizedText[] => [
   ...factsOf(item, 'item', item).map(inOneLine),
   ...differenceOf({ ...item, conditions: [], situations: {}, papers: [], questions: {} }, item),
 ]

@@ -3,31 +3,31 @@
  * and a line of the console's record, so a new element of `Item` is one line here. Source: GB/T 39554.2-2020.
  */
 import { matters } from '#contract/directory/agencies'
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 import { narrow } from '../engine/sheet.ts'
 import { categories } from './catalogue/categories.ts'
 import { deliveries, type Item, itemLevels, itemStatuses, itemTypes, type Limit, specialLinks } from './item.ts'
 
 /** How a value is said, and read back from what is said in Chinese. */
 interface Kind {
-  says: (value: never) => Sentence
+  says: (value: never) => LocalizedText
   /** Undefined where the text is no such value. */
   read: (text: string) => unknown
   /** What may stand in the cell. */
-  may: Sentence
+  may: LocalizedText
 }
 
 export interface Element {
   /** Its path in the item, or in an entry of one of its lists: `fee.fen`. */
   key: string
-  head: Sentence
+  head: LocalizedText
   kind: Kind
   /** Its cell must be filled in: always, or when anything else of that part is (`fee`). */
   needed?: true | string
 }
 
-const both = (words: string | number): Sentence => ({ zh: String(words), en: String(words) })
-const each = (all: readonly Sentence[], zh: string, en: string): Sentence => ({
+const both = (words: string | number): LocalizedText => ({ zh: String(words), en: String(words) })
+const each = (all: readonly LocalizedText[], zh: string, en: string): LocalizedText => ({
   zh: all.map((one) => one.zh).join(zh),
   en: all.map((one) => one.en).join(en),
 })
@@ -41,7 +41,7 @@ const text: Kind = {
   may: { zh: `不超过${mostCharacters}个字`, en: `at most ${mostCharacters} characters` },
 }
 /** It has a second column, for the English. */
-export const sentence: Kind = { ...text, says: (said: Sentence) => said }
+export const sentence: Kind = { ...text, says: (said: LocalizedText) => said }
 const key: Kind = {
   says: both,
   read: (said) => (/^[a-z][a-z0-9-]{0,49}$/i.test(said) ? said : undefined),
@@ -64,7 +64,7 @@ export const flag: Kind = {
   may: { zh: '“是”，或者空着', en: '是, or nothing' },
 }
 
-export const limitInWords = ({ n, unit }: Limit): Sentence =>
+export const limitInWords = ({ n, unit }: Limit): LocalizedText =>
   unit === 'days'
     ? { zh: `${n}日`, en: `${n} day${n === 1 ? '' : 's'}` }
     : { zh: `${n}个工作日`, en: `${n} working day${n === 1 ? '' : 's'}` }
@@ -77,7 +77,7 @@ const limit: Kind = {
   may: { zh: '如“20个工作日”或“30日”', en: 'like 20个工作日 or 30日' },
 }
 
-function oneOf(words: Readonly<Record<string, Sentence>>): Kind {
+function oneOf(words: Readonly<Record<string, LocalizedText>>): Kind {
   const all = Object.entries(words)
   return {
     says: (value: string) => words[value] ?? both(value),
@@ -85,7 +85,7 @@ function oneOf(words: Readonly<Record<string, Sentence>>): Kind {
     may: each(Object.values(words), '；', '; '),
   }
 }
-function someOf(words: Readonly<Record<string, Sentence>>): Kind {
+function someOf(words: Readonly<Record<string, LocalizedText>>): Kind {
   const one = oneOf(words)
   return {
     says: (values: never[]) => each(values.map(one.says), '、', ', '),
@@ -98,7 +98,7 @@ function someOf(words: Readonly<Record<string, Sentence>>): Kind {
 }
 
 const options: Kind = {
-  says: (all: Record<string, Sentence>) =>
+  says: (all: Record<string, LocalizedText>) =>
     both(
       Object.entries(all)
         .map(([value, { zh, en }]) => `${value}｜${zh}｜${en}`)
@@ -210,7 +210,7 @@ export const parts = {
       element('telephone', '是电话号码', 'A telephone', flag),
     ],
   },
-} as const satisfies Record<string, { name: Sentence; elements: readonly Element[] }>
+} as const satisfies Record<string, { name: LocalizedText; elements: readonly Element[] }>
 
 export type Part = keyof typeof parts
 export const partNames = Object.keys(parts) as [Part, ...Part[]]
@@ -223,20 +223,20 @@ export function entriesOf(item: Item, part: Part): readonly object[] {
 }
 
 /** What an entry says under an element; undefined where it says nothing. */
-export function saidOf(entry: object, { key: path, kind }: Element): Sentence | undefined {
+export function saidOf(entry: object, { key: path, kind }: Element): LocalizedText | undefined {
   const value = path.split('.').reduce<unknown>((at, name) => (at as Record<string, unknown> | undefined)?.[name], entry)
   const said = value === undefined ? undefined : kind.says(value as never)
   return said?.zh === '' ? undefined : said
 }
 
 /** What an entry of a list is called. */
-export const nameOf = (entry: object, part: Part): Sentence =>
+export const nameOf = (entry: object, part: Part): LocalizedText =>
   parts[part].elements.flatMap((one) => (one.kind === sentence ? (saidOf(entry, one) ?? []) : []))[0] ?? both('')
 
-export const inOneLine = ({ zh, en }: Sentence): Sentence => ({ zh: zh.replaceAll('\n', '；'), en: en.replaceAll('\n', '; ') })
+export const inOneLine = ({ zh, en }: LocalizedText): LocalizedText => ({ zh: zh.replaceAll('\n', '；'), en: en.replaceAll('\n', '; ') })
 
 /** What an entry of a list of this item says beside its name and code, a phrase each. */
-export const factsOf = (entry: object, part: Part, { situations = {} }: Item): Sentence[] =>
+export const factsOf = (entry: object, part: Part, { situations = {} }: Item): LocalizedText[] =>
   parts[part].elements.flatMap((one) => {
     const said = one.kind === sentence || one.key === 'key' ? undefined : saidOf(entry, one)
     if (said === undefined) return []

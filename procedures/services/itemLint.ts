@@ -1,5 +1,5 @@
 /** What is unlawful or unworkable in a service item, before anybody is sent to fetch a paper for it. Source: 行政许可法 16, 31, 58; 国务院令716号 7; domain.md §4.2. */
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 import { say } from '../engine/procedure.ts'
 import { categories } from './catalogue/categories.ts'
 import type { Item, Question } from './item.ts'
@@ -9,7 +9,7 @@ export interface ItemFinding {
   field: keyof Item
   /** In a list: which entry, by its place or key, and which of its elements: `2.basis`. */
   at?: string
-  says: Sentence
+  says: LocalizedText
 }
 
 /** Keys of the engine's own forms (application.ts, service.ts). */

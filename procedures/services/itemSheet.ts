@@ -2,7 +2,7 @@
  * Items as a workbook of Excel, the same on the way out and in: a sheet with a row for each item, and one for each of its lists, whose rows name their item
  * by its code. English stands in the last columns; where it is left empty, the Chinese stands for it.
  */
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 import { type Cell, plainHead, textIn } from '../engine/sheet.ts'
 import type { Item } from './item.ts'
 import {
@@ -31,7 +31,7 @@ export interface Fault {
   part: Part
   line: number
   column: string
-  says: Sentence
+  says: LocalizedText
 }
 
 /** What an item says, without when and as which version. */
@@ -122,7 +122,7 @@ const twice = { zh: '和上面的一行重复了。', en: 'A row above says the 
 function entryIn({ part, line, cells }: ItemRow, faults: Fault[]): Record<string, unknown> {
   const entry: Record<string, unknown> = {}
   for (const { key, head, kind, needed } of elementsOf(part)) {
-    const wrong = (says: Sentence) => faults.push({ part, line, column: head.zh, says })
+    const wrong = (says: LocalizedText) => faults.push({ part, line, column: head.zh, says })
     const text = kind === flag && cells[key] === '否' ? '' : (cells[key] ?? '')
     if (text === '') {
       if (needed === true || (needed !== undefined && Object.keys(cells).some((other) => other.startsWith(`${needed}.`))))
@@ -192,7 +192,7 @@ export function placeOf(rows: readonly ItemRow[], field: string): Omit<Fault, 's
 }
 
 /** A fault with its place: “申请材料”表第3行“依据”：…. Sheets and heads are Chinese in both languages, as they are in the workbook. */
-export const faultInWords = ({ part, line, column, says }: Fault): Sentence => ({
+export const faultInWords = ({ part, line, column, says }: Fault): LocalizedText => ({
   zh: `“${parts[part].name.zh}”表第${line}行${column && `“${column}”`}：${says.zh}`,
   en: `Sheet ${parts[part].name.zh}, row ${line}${column && `, ${column}`}: ${says.en}`,
 })

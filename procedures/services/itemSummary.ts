@@ -1,5 +1,5 @@
 /** An item as one row of a 政务服务事项清单, and the way between such a row and the whole item. */
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 import type { categories } from './catalogue/categories.ts'
 import type { Item, Limit, Matter, Paper } from './item.ts'
 
@@ -66,7 +66,7 @@ export const summaryOf = (item: Item): ItemSummary => ({
 })
 
 /** Text that has not changed keeps its English; new text stands for both languages. */
-const toSentence = (zh: string, before?: Sentence): Sentence => (before?.zh === zh ? before : { zh, en: zh })
+const toSentence = (zh: string, before?: LocalizedText): LocalizedText => (before?.zh === zh ? before : { zh, en: zh })
 
 const usualAbout = (name: string): string => `申请办理${name}。`
 

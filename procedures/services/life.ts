@@ -2,7 +2,7 @@
  * One thing in life 一件事: items of several departments, asked for in one form and accepted once. Each item then is a case of its own, with its own department,
  * clock and result; one that needs the result of another begins when that is there. Source: 国办发〔2022〕32号.
  */
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 import { type Form, type Procedure, say } from '../engine/procedure.ts'
 import { applicationForm, orInfant, reception } from './application.ts'
 import { deliveries, type Item, type Paper } from './item.ts'
@@ -19,8 +19,8 @@ export interface Life {
   /** A new one whenever one of its items has a new version. */
   version: number
   from: string
-  name: Sentence
-  about: Sentence
+  name: LocalizedText
+  about: LocalizedText
   /** Those in use, each behind what it needs. */
   parts: readonly Part[]
 }
@@ -63,7 +63,7 @@ export const partsOf = (items: readonly Item[]): Part[] =>
   }))
 
 /** The papers of these items, each once, and asked for in a situation only if every item says so. `issuedBy`: the item among them whose result it is. */
-export function papersOf(items: readonly Item[]): (Paper & { issuedBy?: Sentence })[] {
+export function papersOf(items: readonly Item[]): (Paper & { issuedBy?: LocalizedText })[] {
   const all = items.flatMap(({ papers }) => papers)
   return all.flatMap((paper) => {
     const same = all.filter(({ key }) => key === paper.key)

@@ -2,7 +2,7 @@
  * A past case 历史办件: one that was closed before the platform, and came from a sheet. It is a kind of its own, so that nothing follows from it that follows from
  * the case of an item: nobody is waited for, no number counts it, it has no paper, no rating and no trips. Why: ADR 0032.
  */
-import { checkIdentityNumber, type Sentence } from '#rules'
+import { checkIdentityNumber, type LocalizedText } from '#rules'
 import { type Answers, amissIn } from '../engine/form.ts'
 import { type Form, type Procedure, say } from '../engine/procedure.ts'
 import { headOf, narrow, type SheetRow, textIn } from '../engine/sheet.ts'
@@ -28,7 +28,7 @@ export type PastRow = Record<keyof typeof pastColumns, string>
 /** What is wrong in a row. `column` is the head. */
 export interface PastFault {
   column: string
-  says: Sentence
+  says: LocalizedText
 }
 
 export const faultAt = (key: keyof PastRow, zh: string, en: string): PastFault => ({ column: headOf(pastColumns[key]), says: say(zh, en) })
@@ -52,7 +52,7 @@ export function pastIn(answers: Answers, today: string): { row: PastRow; faults:
     ]),
   ) as PastRow
   const row = { ...said, former: plainFormer(said.former), identityNumber: narrow(said.identityNumber).toUpperCase() }
-  const amiss = (key: keyof PastRow): Sentence | undefined => {
+  const amiss = (key: keyof PastRow): LocalizedText | undefined => {
     const text = row[key]
     if (text === '') return key === 'identityNumber' ? undefined : say('空着，请填上', 'It is empty; fill it in')
     if (damaged.test(text))

@@ -1,5 +1,5 @@
 /** Calibration 合议: which marks of a panel still need a reason, and what was changed. Source: ASSESS-PANEL. */
-import type { When } from '../rule.ts'
+import type { RuleContext } from '../rule.ts'
 import { type Marks, standsOut } from './scoring.ts'
 
 /** What one expert gave in one turn. */
@@ -9,7 +9,7 @@ export interface Given {
 }
 
 /** Of each expert, the indicators at which their mark lies far from the others'. */
-export const standingOut = (panel: readonly Given[], when: When): string[][] =>
+export const standingOut = (panel: readonly Given[], when: RuleContext): string[][] =>
   panel.map((own) =>
     Object.entries(own.marks)
       .filter(([code, mark]) =>

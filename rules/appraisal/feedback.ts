@@ -1,6 +1,6 @@
 /** What a unit is told 反馈: its result line by line, what it does well, what it is to put right, and what has changed since it was last told. */
-import type { Sentence, When } from '../rule.ts'
-import { type Band, fullMarks, inPoints, type Marks, type Measured, panelMean, reckon, type Scale, type Weighed } from './scoring.ts'
+import type { LocalizedText, RuleContext } from '../rule.ts'
+import { type Band, fullMarks, formatPoints, type Marks, type Measured, panelMean, reckon, type Scale, type Weighed } from './scoring.ts'
 
 interface Named extends Weighed {
   name: string
@@ -30,7 +30,7 @@ export interface ToldLine {
   kind: Weighed['kind']
   weight: number
   points: number | null
-  sentence: Sentence
+  sentence: LocalizedText
   /** The words of the rubric for this mark, and for the next above it. */
   reached: string | null
   next: string | null
@@ -56,12 +56,12 @@ export const valueFor = ({ kind, weight }: Pick<Weighed, 'kind' | 'weight'>, poi
   isShare(kind) ? Math.round((points * fullMarks) / weight) : points
 
 /** Single marks are not told: where three experts agree, each one's would be known. */
-function ofPanel({ weight }: Named, marks: readonly number[], mean: number, points: number, isTrimmed: boolean): Sentence {
-  const signs = `${inPoints(weight)}×${inPoints(mean)}%＝${inPoints(points)}`
+function ofPanel({ weight }: Named, marks: readonly number[], mean: number, points: number, isTrimmed: boolean): LocalizedText {
+  const signs = `${formatPoints(weight)}×${formatPoints(mean)}%＝${formatPoints(points)}`
   const [zh, en] = isTrimmed ? ['去掉最高分和最低分，', ', without the highest and the lowest,'] : ['', '']
   return {
-    zh: `${marks.length}位专家，${zh}平均${inPoints(mean)}分；${signs}`,
-    en: `The mean of ${marks.length} experts${en} is ${inPoints(mean)}; ${signs}`,
+    zh: `${marks.length}位专家，${zh}平均${formatPoints(mean)}分；${signs}`,
+    en: `The mean of ${marks.length} experts${en} is ${formatPoints(mean)}; ${signs}`,
   }
 }
 
@@ -71,7 +71,7 @@ function ofPanel({ weight }: Named, marks: readonly number[], mean: number, poin
  * @param findings the oldest first; the last for an indicator holds
  * @returns null while too few experts have scored, or nothing can be counted
  */
-export function explain(scheme: Scheme, measured: Measured, findings: readonly Finding[], scores: readonly Marks[], when: When) {
+export function explain(scheme: Scheme, measured: Measured, findings: readonly Finding[], scores: readonly Marks[], when: RuleContext) {
   const found = new Map(findings.map((finding) => [finding.code, finding]))
   const indicators = scheme.indicators.map((each) =>
     each.kind === 'RUBRIC' && found.has(each.code) ? { ...each, kind: 'RECORDS' as const } : each,
@@ -132,14 +132,14 @@ interface Version {
 }
 
 /** What differs between two versions of a result, a sentence each. @param bandWords what each band is called */
-export function differences(before: Version, now: Version, bandWords: Readonly<Record<Band, Sentence>>): Sentence[] {
-  const shown = ({ kind, points, isShort }: ToldLine): Sentence => {
+export function differences(before: Version, now: Version, bandWords: Readonly<Record<Band, LocalizedText>>): LocalizedText[] {
+  const shown = ({ kind, points, isShort }: ToldLine): LocalizedText => {
     if (kind === 'VETO') return isShort ? { zh: '一票否决', en: 'the veto holds' } : { zh: '不否决', en: 'no veto' }
-    return points === null ? { zh: '不适用', en: 'does not apply' } : { zh: `${inPoints(points)}分`, en: inPoints(points) }
+    return points === null ? { zh: '不适用', en: 'does not apply' } : { zh: `${formatPoints(points)}分`, en: formatPoints(points) }
   }
-  const totalOf = ({ total }: Version) => ({ zh: `${inPoints(total)}分`, en: inPoints(total) })
-  const pairs: [what: Sentence, was: Sentence, is: Sentence][] = [
-    ...now.lines.map((line, n): [Sentence, Sentence, Sentence] => [
+  const totalOf = ({ total }: Version) => ({ zh: `${formatPoints(total)}分`, en: formatPoints(total) })
+  const pairs: [what: LocalizedText, was: LocalizedText, is: LocalizedText][] = [
+    ...now.lines.map((line, n): [LocalizedText, LocalizedText, LocalizedText] => [
       { zh: line.name, en: line.name },
       shown(before.lines[n] ?? line),
       shown(line),

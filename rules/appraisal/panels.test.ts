@@ -4,13 +4,13 @@
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Dice } from '../seededRandom.ts'
+import { SeededRandom } from '../seededRandom.ts'
 import { type DrawAsked, drawPanels, drawReplacement, type Expert, type Panel } from './panels.ts'
 
 const times = <T>(n: number, make: (n: number) => T) => Array.from({ length: n }, (_, each) => make(each))
 
 function problem(seed: string, size: { experts: number; units: number; panels: number; seats: number; conflicts: number }): DrawAsked {
-  const dice = new Dice(`problem ${seed}`)
+  const dice = new SeededRandom(`problem ${seed}`)
   const units = times(size.units, (n) => ({ id: `u${n}`, name: `单位${n}` }))
   const experts = times(size.experts, (n) => ({
     id: `e${n}`,
@@ -62,7 +62,7 @@ function byBruteForce({ experts, units, seats, panels }: DrawAsked): boolean {
 test('small draws are sound, or there is none', () => {
   const seen = new Set<string>()
   const judge = (seed: string) => {
-    const dice = new Dice(seed)
+    const dice = new SeededRandom(seed)
     const [panels, seats] = [1 + dice.below(3), 1 + dice.below(2)]
     const asked = problem(seed, { panels, seats, experts: panels * seats + dice.below(3), units: 2 + dice.below(4), conflicts: 250 })
     const found = drawPanels(asked)

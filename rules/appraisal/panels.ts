@@ -4,8 +4,8 @@
  * Units are given to panels one by one. After each, every seat must still be fillable by somebody who has its field and no conflict with the panel's
  * units: a matching, which is exact. Where it is not, the unit tries the next panel, and then the unit before does.
  */
-import { Dice } from '../seededRandom.ts'
-import type { Sentence } from '../rule.ts'
+import { SeededRandom } from '../seededRandom.ts'
+import type { LocalizedText } from '../rule.ts'
 
 export interface Expert {
   id: string
@@ -41,7 +41,7 @@ export type DrawObstacle =
   /** Not every way was tried: another seed may do it. */
   | { what: 'GAVE_UP' }
 
-export type Drawn = { panels: Panel[] } | { obstacle: DrawObstacle; sentence: Sentence }
+export type Drawn = { panels: Panel[] } | { obstacle: DrawObstacle; sentence: LocalizedText }
 
 /** How often a unit is tried on a panel before the search gives up. Part of the draw: with another number a seed may give other panels. */
 const tries = 2000
@@ -121,7 +121,7 @@ function search({ panels, seats }: DrawAsked, experts: readonly Expert[], units:
 function draw(asked: DrawAsked): Panel[] | DrawObstacle {
   const { panels, seats } = asked
   if (asked.units.length < panels) return { what: 'UNITS' }
-  const dice = new Dice(asked.seed)
+  const dice = new SeededRandom(asked.seed)
   const units = dice.shuffled(byId(asked.units)).map(({ id }) => id)
   const experts = dice
     .shuffled(byId(asked.experts))
@@ -147,12 +147,16 @@ function draw(asked: DrawAsked): Panel[] | DrawObstacle {
  * Panels whose numbers of units differ by one at most, with nobody in two of them and nobody who has a conflict with a unit of theirs; or why not.
  * @param fieldWords what people call each field
  */
-export function drawPanels(asked: DrawAsked, fieldWords: Readonly<Record<string, Sentence>> = {}): Drawn {
+export function drawPanels(asked: DrawAsked, fieldWords: Readonly<Record<string, LocalizedText>> = {}): Drawn {
   const found = draw(asked)
   return Array.isArray(found) ? { panels: found } : { obstacle: found, sentence: inWords(found, asked, fieldWords) }
 }
 
-function inWords(obstacle: DrawObstacle, { panels, units, experts }: DrawAsked, words: Readonly<Record<string, Sentence>>): Sentence {
+function inWords(
+  obstacle: DrawObstacle,
+  { panels, units, experts }: DrawAsked,
+  words: Readonly<Record<string, LocalizedText>>,
+): LocalizedText {
   if (obstacle.what === 'UNITS')
     return {
       zh: `只有${units.length}个单位，分不到${panels}个组。请减少组数。`,
@@ -192,6 +196,6 @@ function inWords(obstacle: DrawObstacle, { panels, units, experts }: DrawAsked, 
 
 /** Who takes a seat that was left, by lot among those without a conflict with the unit; one who knows the seat's field if there is one. */
 export function drawReplacement(seed: string, experts: readonly Expert[], unitId: string, field: string | null): string | undefined {
-  const able = new Dice(seed).shuffled(byId(experts)).filter((expert) => isFree(expert, [unitId]))
+  const able = new SeededRandom(seed).shuffled(byId(experts)).filter((expert) => isFree(expert, [unitId]))
   return (able.find((expert) => knows(expert, field)) ?? able[0])?.id
 }

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { Dice } from '../seededRandom.ts'
+import { SeededRandom } from '../seededRandom.ts'
 import { type ScheduleAsked, solveSchedule } from './schedule.ts'
 import { clashes, expertHours, type Placed } from './sittings.ts'
 
@@ -22,7 +22,7 @@ const whole = [
   { from: '14:00', until: '17:30' },
 ]
 
-function problem(dice: Dice, large: boolean): ScheduleAsked {
+function problem(dice: SeededRandom, large: boolean): ScheduleAsked {
   const days = [...new Set(times(1 + dice.below(large ? 3 : 2), () => dice.of([0, 0, 1, 1, 2, 3, 10, 12, 13])))]
   const away = (permille: number) =>
     times(dice.permille(permille) ? 1 + dice.below(3) : 0, () => {
@@ -123,7 +123,7 @@ function isWhole(asked: ScheduleAsked, sessions: Placed[]): boolean {
 test('10,000 schedules have no clash, or a true reason and help that helps', { timeout: 120_000 }, () => {
   const seen = { solved: 0, refused: 0, tried: 0, helped: 0 }
   const judge = (name: string) => {
-    const dice = new Dice(name)
+    const dice = new SeededRandom(name)
     const asked = problem(dice, dice.permille(100))
     const found = solveSchedule(asked)
     if ('sessions' in found) return ++seen.solved > 0 && isWhole(asked, found.sessions)
@@ -144,7 +144,7 @@ test('10,000 schedules have no clash, or a true reason and help that helps', { t
 
 test('a move by hand clashes exactly when the judge finds a fault', () => {
   const agrees = (name: string) => {
-    const dice = new Dice(name)
+    const dice = new SeededRandom(name)
     const asked = problem(dice, false)
     const start = () => at(minutesOf(Date.parse(`${dice.of(asked.days)}T08:00:00+08:00`)) + dice.below(120) * 5)
     const sessions = asked.units.slice(0, 3).map(({ id }) => ({ unitId: id, room: 1 + dice.below(asked.rooms + 0.2), start: start() }))

@@ -4,8 +4,8 @@
  * Where there is none it names units that are more than their places, which anybody can count.
  */
 import { worksOn } from '../calendar.ts'
-import { addDays, dayInWords } from '../dates.ts'
-import type { Sentence } from '../rule.ts'
+import { addDays, formatDay } from '../dates.ts'
+import type { LocalizedText } from '../rule.ts'
 import { areTooClose, awayAt, type Circumstances, clockOf, type Frame, type Placed, startsOf } from './sittings.ts'
 
 export interface ScheduleAsked extends Circumstances {
@@ -17,7 +17,7 @@ export interface ScheduleAsked extends Circumstances {
 
 /** Each was tried, and is enough by itself. */
 export interface Help {
-  sentence: Sentence
+  sentence: LocalizedText
   change: Partial<Frame>
   /** The unit or expert who would have to be free after all. */
   freed?: string
@@ -28,7 +28,7 @@ export type Solved =
   | {
       /** These units have only so many places between them. */
       obstacle: { unitIds: string[]; places: number }
-      sentence: Sentence
+      sentence: LocalizedText
       helps: Help[]
     }
 
@@ -138,7 +138,7 @@ export function solveSchedule(asked: ScheduleAsked): Solved {
   return { obstacle: { unitIds, places }, sentence: inWords(asked, times, units, places), helps: helpsFor(asked, unitIds) }
 }
 
-function inWords({ reading, talk, rooms, units: all }: ScheduleAsked, times: Time[], units: Wanted[], places: number): Sentence {
+function inWords({ reading, talk, rooms, units: all }: ScheduleAsked, times: Time[], units: Wanted[], places: number): LocalizedText {
   if (times.length === 0)
     return {
       zh: `所选日期里，今后的工作日没有一个放得下${reading + talk}分钟的时段。`,
@@ -191,7 +191,7 @@ function helpsFor(asked: ScheduleAsked, unitIds: readonly string[]): Help[] {
   const days = further
     .map((_, at) => further.slice(0, at + 1))
     .map((more) => {
-      const said = more.map((day) => dayInWords(day))
+      const said = more.map((day) => formatDay(day))
       return {
         change: { days: [...asked.days, ...more] },
         sentence: { zh: `加上${said.map(({ zh }) => zh).join('、')}`, en: `Add ${said.map(({ en }) => en).join(', ')}` },

@@ -6,10 +6,10 @@
  */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { everywhere } from '../rule.ts'
+import { nationalDefault } from '../rule.ts'
 import { type Band, bandNames, type Marks, type Measured, panelMean, reckon, type Scale, standsOut, type Weighed } from './scoring.ts'
 
-const when = { ...everywhere, on: '2026-12-31' }
+const when = { ...nationalDefault, on: '2026-12-31' }
 
 type Fraction = readonly [above: bigint, below: bigint]
 const of = (hundredths: number): Fraction => [BigInt(hundredths), 100n]

@@ -3,7 +3,7 @@
  * hundredths, as money is whole 分: 87.5 is 8750. Each line is rounded half up by itself and the lines add up, so that a unit can do the sum again.
  * Source: ASSESS-DROP, ASSESS-PANEL, ASSESS-GRADE; docs/adr/0041-assessment.md.
  */
-import { count, type Sentence, type When } from '../rule.ts'
+import { count, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** A hundred points, in hundredths. */
 export const fullMarks = 10_000
@@ -46,7 +46,7 @@ export interface Line {
   code: string
   /** What it adds, negative for a deduction; null when it does not apply or nobody has marked it. */
   points: number | null
-  sentence: Sentence
+  sentence: LocalizedText
 }
 
 export interface Reckoning {
@@ -63,11 +63,11 @@ export interface Reckoning {
   band: Band | null
   /** False while too few experts have scored: the total is then that of the records alone, and no result. */
   isWhole: boolean
-  sentence: Sentence
+  sentence: LocalizedText
 }
 
 /** 8750 → 87.5. */
-export const inPoints = (hundredths: number): string => String(hundredths / 100)
+export const formatPoints = (hundredths: number): string => String(hundredths / 100)
 
 /** a ÷ b for whole numbers that are not negative, half up. */
 const halfUp = (a: number, b: number): number => Math.floor((2 * a + b) / (2 * b))
@@ -75,16 +75,16 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) =
 const within = (value: number, most: number): number => Math.min(Math.max(value, 0), most)
 
 /** Fewer scores than this make no result. Source: ASSESS-PANEL. */
-export const leastScores = (when: When): number => count('ASSESS-PANEL', 'min', when)
+export const leastScores = (when: RuleContext): number => count('ASSESS-PANEL', 'min', when)
 
 /** The mean of a panel's marks for one indicator: from five marks on without the highest and the lowest, half up. @param marks one at least */
-export function panelMean(marks: readonly number[], when: When): { mean: number; isTrimmed: boolean; sentence: Sentence } {
+export function panelMean(marks: readonly number[], when: RuleContext): { mean: number; isTrimmed: boolean; sentence: LocalizedText } {
   const ordered = marks.toSorted((a, b) => a - b)
   const [low, high] = [count('ASSESS-DROP', 'dropLow', when), count('ASSESS-DROP', 'dropHigh', when)]
   const isTrimmed = marks.length >= count('ASSESS-DROP', 'minPanel', when) && marks.length > low + high
   const kept = isTrimmed ? ordered.slice(low, marks.length - high) : ordered
   const mean = halfUp(sum(kept), kept.length)
-  const signs = `(${kept.map(inPoints).join('＋')})÷${kept.length}＝${inPoints(mean)}`
+  const signs = `(${kept.map(formatPoints).join('＋')})÷${kept.length}＝${formatPoints(mean)}`
   return {
     mean,
     isTrimmed,
@@ -101,7 +101,7 @@ export function panelMean(marks: readonly number[], when: When): { mean: number;
  * Does a mark lie more than 2σ from the rest of the panel? It is compared with the others alone: counted among them, no mark of five can ever lie so
  * far. Where the others agree, a small difference is none. Source: ASSESS-PANEL.
  */
-export function standsOut(mark: number, others: readonly number[], when: When): boolean {
+export function standsOut(mark: number, others: readonly number[], when: RuleContext): boolean {
   const n = others.length
   if (n < 2) return false
   // Both sides times n, so that all stays whole.
@@ -122,13 +122,13 @@ const doesNotApply = { zh: '不适用，不计入', en: 'Does not apply, and is 
 const notMarked = { zh: '待专家评分', en: 'To be marked by the panel' }
 const none = { zh: '没有', en: 'None' }
 
-function lineOf({ code, kind, weight }: Weighed, found: number | null, marks: readonly number[], when: When): Line {
+function lineOf({ code, kind, weight }: Weighed, found: number | null, marks: readonly number[], when: RuleContext): Line {
   if (kind === 'VETO') return { code, points: 0, sentence: found ? { zh: '一票否决', en: 'The veto holds' } : none }
   if (kind === 'DEDUCTION' || kind === 'BONUS') {
     const points = within(found ?? 0, weight)
     if (points === 0) return { code, points, sentence: none }
     const [zh, en] = kind === 'BONUS' ? ['加', 'Plus'] : ['扣', 'Less']
-    const [asked, given] = [inPoints(found ?? 0), inPoints(points)]
+    const [asked, given] = [formatPoints(found ?? 0), formatPoints(points)]
     return {
       code,
       points: kind === 'BONUS' ? points : -points,
@@ -143,7 +143,7 @@ function lineOf({ code, kind, weight }: Weighed, found: number | null, marks: re
   const panel = kind === 'RUBRIC' ? panelMean(marks, when) : undefined
   const share = panel?.mean ?? within(found ?? 0, fullMarks)
   const points = halfUp(weight * share, fullMarks)
-  const signs = `${inPoints(weight)}×${inPoints(share)}%＝${inPoints(points)}`
+  const signs = `${formatPoints(weight)}×${formatPoints(share)}%＝${formatPoints(points)}`
   return {
     code,
     points,
@@ -155,7 +155,7 @@ function lineOf({ code, kind, weight }: Weighed, found: number | null, marks: re
  * A unit's lines, total and band.
  * @param scores the last score of each expert who counts; none for a simulation, or for how a unit stands during the year
  */
-export function reckon(scale: Scale, measured: Measured, scores: readonly Marks[], when: When): Reckoning {
+export function reckon(scale: Scale, measured: Measured, scores: readonly Marks[], when: RuleContext): Reckoning {
   const isEnough = scores.length >= leastScores(when)
   const weighed = scale.indicators.filter(({ kind }) => kind !== 'GROUP')
   const marksOf = (code: string) => (isEnough ? scores.flatMap((marks) => (Object.hasOwn(marks, code) ? [marks[code] ?? 0] : [])) : [])
@@ -186,8 +186,8 @@ function inWords(
   total: number,
   uncapped: Scale['caps'],
 ) {
-  const [weight, points] = [inPoints(counted.weight), inPoints(counted.points)]
-  const brought = `${points}÷${weight}×100＝${inPoints(base)}`
+  const [weight, points] = [formatPoints(counted.weight), formatPoints(counted.points)]
+  const brought = `${points}÷${weight}×100＝${formatPoints(base)}`
   const said: [zh: string, en: string][] = [
     counted.weight === fullMarks
       ? [`各项得分合计${points}分`, `The indicators add up to ${points}`]
@@ -197,14 +197,14 @@ function inWords(
         ],
   ]
   for (const [zh, en, asked, given] of [
-    ['扣', 'less', inPoints(uncapped.deductions), inPoints(deductions)],
-    ['加', 'plus', inPoints(uncapped.bonus), inPoints(bonus)],
+    ['扣', 'less', formatPoints(uncapped.deductions), formatPoints(deductions)],
+    ['加', 'plus', formatPoints(uncapped.bonus), formatPoints(bonus)],
   ]) {
     if (asked !== given) said.push([`${zh}分合计${asked}分，最多${zh}${given}分`, `${en} ${asked}, of which at most ${given} count`])
     else if (given !== '0') said.push([`${zh}${given}分`, `${en} ${given}`])
   }
   if (total !== base - deductions + bonus) said.push(['总分在0到100分之间', 'a total lies between 0 and 100'])
-  if (deductions + bonus > 0) said.push([`总分${inPoints(total)}分`, `${inPoints(total)} in all`])
+  if (deductions + bonus > 0) said.push([`总分${formatPoints(total)}分`, `${formatPoints(total)} in all`])
   if (vetoes.length > 0) said.push(['有一票否决事项，等次受限', 'a veto limits the band'])
   return { zh: `${said.map(([zh]) => zh).join('，')}。`, en: `${said.map(([, en]) => en).join(', ')}.` }
 }

@@ -3,8 +3,8 @@
  * Moments are milliseconds since 1970; times of day are those of Asia/Shanghai on every device.
  */
 import { worksOn } from '../calendar.ts'
-import { dayInWords, dayOf } from '../dates.ts'
-import type { Sentence } from '../rule.ts'
+import { formatDay, dayOf } from '../dates.ts'
+import type { LocalizedText } from '../rule.ts'
 
 /** What the office lays down. Lengths are minutes. */
 export interface Frame {
@@ -74,7 +74,7 @@ export function scheduleAround(
 export interface ScheduleClash {
   what: 'DAY' | 'HOURS' | 'NO_ROOM' | 'UNIT_AWAY' | 'EXPERT_AWAY' | 'ROOM' | 'PANEL'
   unitIds: string[]
-  sentence: Sentence
+  sentence: LocalizedText
 }
 
 export const minute = 60_000
@@ -117,8 +117,8 @@ function ofOne(around: Circumstances, unit: Circumstances['units'][number], { ro
   const add = (what: ScheduleClash['what'], zh: string, en: string) => found.push({ what, unitIds: [unit.id], sentence: { zh, en } })
   const until = from + (around.reading + around.talk) * minute
   const [day, span] = [dayOf(new Date(from)), `${clockOf(from)}–${clockOf(until)}`]
-  if (!worksOn(day, around.county)) add('DAY', `${dayInWords(day).zh}不是工作日。`, `${dayInWords(day).en} is no working day.`)
-  else if (!around.days.includes(day)) add('DAY', `${dayInWords(day).zh}不是考核日。`, `${dayInWords(day).en} is no day of the assessment.`)
+  if (!worksOn(day, around.county)) add('DAY', `${formatDay(day).zh}不是工作日。`, `${formatDay(day).en} is no working day.`)
+  else if (!around.days.includes(day)) add('DAY', `${formatDay(day).zh}不是考核日。`, `${formatDay(day).en} is no day of the assessment.`)
   if (!around.hours.some((part) => momentOn(day, part.from) <= from && until <= momentOn(day, part.until)))
     add('HOURS', `${unit.name}的场次（${span}）超出了工作时间。`, `The session of ${unit.name} (${span}) lies outside working hours.`)
   if (room < 1 || room > around.rooms) add('NO_ROOM', `没有${room}号考核室。`, `There is no room ${room}.`)
@@ -135,7 +135,7 @@ export function clashes(around: Circumstances, sessions: readonly Placed[]): Sch
     for (const b of all.slice(at + 1).filter(({ start }) => areTooClose(around, a.start, start))) {
       const zh = `${a.unit.name}（${clockOf(a.start)}）和${b.unit.name}（${clockOf(b.start)}）`
       const en = `${a.unit.name} (${clockOf(a.start)}) and ${b.unit.name} (${clockOf(b.start)})`
-      const both = (what: 'ROOM' | 'PANEL', who: Sentence) =>
+      const both = (what: 'ROOM' | 'PANEL', who: LocalizedText) =>
         found.push({
           what,
           unitIds: [a.unitId, b.unitId],

@@ -1,7 +1,7 @@
 /** What the thresholds and terms say of an organisation on a day. They warn and become duties; they never block (approved exceptions count). */
 import { said as withSource } from '../cite.ts'
 import { remindOn } from '../deadlines.ts'
-import { count, type Sentence, type When } from '../rule.ts'
+import { count, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** An organisation as far as the thresholds look at it. */
 export interface Measured {
@@ -22,7 +22,7 @@ export interface Headcount {
 export interface OrganisationFinding {
   ruleId: string
   severity: 'WARN' | 'DUTY'
-  sentence: Sentence
+  sentence: LocalizedText
   excepted: boolean
 }
 
@@ -81,7 +81,7 @@ export function datedFindings(
 interface Found {
   ruleId: string
   severity: 'WARN' | 'DUTY'
-  said: Sentence
+  said: LocalizedText
   since?: string
   by?: string
 }
@@ -89,7 +89,7 @@ interface Found {
 /** Does any threshold look at how many members an organisation of this kind has? Those of `size` and of `committee` do. */
 export const isSized = (kind: string): boolean => [...branches, 'GENERAL_BRANCH', 'GRASSROOTS_COMMITTEE'].includes(kind)
 
-function size({ kind }: Measured, { full, all }: Headcount, when: When): Found[] {
+function size({ kind }: Measured, { full, all }: Headcount, when: RuleContext): Found[] {
   const found: Found[] = []
   if (branches.includes(kind)) {
     const least = count('ORG-BRANCH-MIN', 'min', when)
@@ -136,7 +136,7 @@ function size({ kind }: Measured, { full, all }: Headcount, when: When): Found[]
   return found
 }
 
-function units({ kind, units: covered }: Measured, when: When): Found[] {
+function units({ kind, units: covered }: Measured, when: RuleContext): Found[] {
   const most = count('ORG-JOINT-UNITS', 'maxUnits', when)
   if (kind !== 'JOINT_BRANCH' || covered.length <= most) return []
   const zh = `覆盖${covered.length}个单位，一般不超过${most}个：请考虑分设`
@@ -149,7 +149,7 @@ function units({ kind, units: covered }: Measured, when: When): Found[] {
   ]
 }
 
-function committee({ kind, term: current }: Measured, { full }: Headcount, when: When): Found[] {
+function committee({ kind, term: current }: Measured, { full }: Headcount, when: RuleContext): Found[] {
   const least = count('ORG-COMMITTEE-MIN', 'min', when)
   if (!branches.includes(kind) || full < least || hasCommittee(current)) return []
   const zh = `有正式党员${full}人，达到${least}人，还没有支部委员会：应当选举产生支部委员会`
@@ -163,10 +163,10 @@ function committee({ kind, term: current }: Measured, { full }: Headcount, when:
 }
 
 /** Is this a branch with members enough to elect a secretary, and without one? Source: ORG-NO-COMMITTEE. */
-export const lacksSecretary = ({ kind, term: current }: Pick<Measured, 'kind' | 'term'>, { full }: Headcount, when: When): boolean =>
+export const lacksSecretary = ({ kind, term: current }: Pick<Measured, 'kind' | 'term'>, { full }: Headcount, when: RuleContext): boolean =>
   branches.includes(kind) && full >= count('ORG-BRANCH-MIN', 'min', when) && current?.seats.some(({ role }) => role === '书记') !== true
 
-function secretary(organisation: Measured, counts: Headcount, when: When): Found[] {
+function secretary(organisation: Measured, counts: Headcount, when: RuleContext): Found[] {
   if (!lacksSecretary(organisation, counts, when)) return []
   return [
     {

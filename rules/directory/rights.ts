@@ -1,6 +1,6 @@
 /** Who attends, who counts in the denominator of a vote, who votes, who can be elected (domain: rights table). */
 import { said } from '../cite.ts'
-import { everywhere, type Ruled, type Sentence } from '../rule.ts'
+import { nationalDefault, type CitedVerdict, type LocalizedText } from '../rule.ts'
 
 export interface Standing {
   stage: 'APPLICANT' | 'ACTIVIST' | 'DEVELOPMENT_TARGET' | 'PROBATIONARY' | 'FULL' | 'FORMER'
@@ -10,7 +10,7 @@ export interface Standing {
   asOf: string
 }
 
-export interface Rights extends Ruled {
+export interface Rights extends CitedVerdict {
   /** Belongs at the meeting of all members. */
   attends: boolean
   /** In 应到会有表决权. */
@@ -21,12 +21,12 @@ export interface Rights extends Ruled {
 
 /** At the home branch, or as a guest of the branch that hosts a floating member, who counts only at home (trap 3). */
 export function rightsOf(standing: Standing, where: 'HOME' | 'HOST'): Rights {
-  const say = (attends: boolean, has: boolean, sentence: Sentence): Rights => ({
+  const say = (attends: boolean, has: boolean, sentence: LocalizedText): Rights => ({
     attends,
     counts: has,
     votes: has,
     canBeElected: has,
-    ...said('ELEC-RIGHTS', { ...everywhere, on: standing.asOf }, sentence),
+    ...said('ELEC-RIGHTS', { ...nationalDefault, on: standing.asOf }, sentence),
   })
   const { stage, membership, rightsSuspendedUntil: until, asOf } = standing
   if (membership === 'SUSPENDED') {

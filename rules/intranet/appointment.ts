@@ -5,7 +5,7 @@ import { said } from '../cite.ts'
 import { addDays, addYears } from '../dates.ts'
 import { dated, type Deadline, deadline } from '../deadlines.ts'
 import { cadreQuorum, resolution } from '../party-life/quorum.ts'
-import { count, type Sentence, type When } from '../rule.ts'
+import { count, type LocalizedText, type RuleContext } from '../rule.ts'
 
 export { type Finding, findingsOf, type Holder, kinInLine, type Move, type Seat } from './moves.ts'
 
@@ -21,8 +21,8 @@ export interface Votes {
 /** What has not passed is put off as long as those who want to wait could still carry it. */
 export function decisionOn(
   { members, agree, disagree, defer }: Votes,
-  when: When,
-): { outcome: 'INVALID' | 'PASSED' | 'DEFERRED' | 'REJECTED'; sentence: Sentence } {
+  when: RuleContext,
+): { outcome: 'INVALID' | 'PASSED' | 'DEFERRED' | 'REJECTED'; sentence: LocalizedText } {
   const quorum = cadreQuorum({ eligible: members, present: agree + disagree + defer }, when)
   if (!quorum.met) return { outcome: 'INVALID', sentence: quorum.sentence }
   const { met, need } = resolution({ eligible: members, agree, kind: 'CADRE' }, when)

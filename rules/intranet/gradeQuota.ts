@@ -1,17 +1,17 @@
 /** 职级职数: how many of a unit may hold which grades. The law says “no more than” and nothing of fractions, so each line is rounded down, and a share of it again. */
 import type { Grade } from './gradeNames.ts'
-import { rule, type Sentence, type When } from '../rule.ts'
+import { rule, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** Townships count as their county does. */
 export type Tier = 'PROVINCE' | 'PREFECTURE' | 'COUNTY'
 
 interface QuotaLine {
-  words: Sentence
+  words: LocalizedText
   grades: readonly Grade[]
   most: number
   held: number
   /** 47×10%＝4.7，取4 */
-  sum: Sentence
+  sum: LocalizedText
   ruleId: string
 }
 
@@ -55,7 +55,7 @@ const shares: Record<Tier, readonly Share[]> = {
 }
 
 /** A share that a rule states, of so many, rounded down. In whole numbers: 0.29 × 100 is not 29 to a computer. */
-export function shareOf(whole: number, ruleId: string, name: string, when: When): { most: number; sum: Sentence } {
+export function shareOf(whole: number, ruleId: string, name: string, when: RuleContext): { most: number; sum: LocalizedText } {
   const parts = Math.round(Number(rule(ruleId, when).params[name]) * 10_000)
   const exact = (whole * parts) / 10_000
   const most = Math.floor(exact)
@@ -64,7 +64,7 @@ export function shareOf(whole: number, ruleId: string, name: string, when: When)
 }
 
 /** @param positions 综合管理类职位数 @param held the grade of each who holds one there */
-export function quotaOf(tier: Tier, positions: number, held: readonly Grade[], when: When): QuotaLine[] {
+export function quotaOf(tier: Tier, positions: number, held: readonly Grade[], when: RuleContext): QuotaLine[] {
   const lines: QuotaLine[] = []
   for (const [group, ruleId, name, ofLast] of shares[tier]) {
     const [zh, en, ...grades]: readonly [string, string, ...Grade[]] = groups[group]
@@ -75,7 +75,7 @@ export function quotaOf(tier: Tier, positions: number, held: readonly Grade[], w
 }
 
 /** Is there room for one more in this grade? A line in which they stand already is not asked. @param now their grade, if they have one */
-export function roomFor(lines: readonly QuotaLine[], now: Grade | null, to: Grade): { met: boolean; sentence: Sentence } {
+export function roomFor(lines: readonly QuotaLine[], now: Grade | null, to: Grade): { met: boolean; sentence: LocalizedText } {
   const touched = lines.filter(({ grades }) => grades.includes(to))
   if (touched.length === 0 && !/^(CLERK|PRINCIPAL)/.test(to))
     return {

@@ -7,7 +7,7 @@ import { said } from '../cite.ts'
 import { addDays, addMonths } from '../dates.ts'
 import { dated } from '../deadlines.ts'
 import { type Grade, grades } from './gradeNames.ts'
-import { count, everywhere, type Sentence } from '../rule.ts'
+import { count, nationalDefault, type LocalizedText } from '../rule.ts'
 
 export { type Grade, grades }
 export { quotaOf, roomFor, type Tier } from './gradeQuota.ts'
@@ -33,7 +33,7 @@ export interface Career {
   /** Of the yearly assessments, by year. */
   outcomes: Readonly<Record<number, Outcome>>
   /** Sanctions and probation, each with its last day. */
-  holds: readonly { words: Sentence; until: string }[]
+  holds: readonly { words: LocalizedText; until: string }[]
 }
 
 export interface Prospect {
@@ -42,7 +42,7 @@ export interface Prospect {
   /** The first day; null while something must be done first, which the last line says. */
   from: string | null
   /** The sum, line by line. */
-  lines: Sentence[]
+  lines: LocalizedText[]
 }
 
 /** The highest of what is held, since the first day of whatever stands for it. */
@@ -59,9 +59,9 @@ const later = (a: string, b: string) => (a > b ? a : b)
  * count takes only its own rest; 优秀 shortens nothing before its year is over.
  */
 function countYears(since: string, years: number, outcomes: Career['outcomes']) {
-  const shorter = count('CS-GRADE-COUNT', 'months', everywhere)
+  const shorter = count('CS-GRADE-COUNT', 'months', nationalDefault)
   const first = Number(since.slice(0, 4))
-  const lines: Sentence[] = []
+  const lines: LocalizedText[] = []
   const missing: number[] = []
   let [start, months, notBefore] = [since, years * 12, since]
   const full = () => later(addMonths(start, months), notBefore)
@@ -90,10 +90,10 @@ export function prospectOf(career: Career, today: string): Prospect {
   const [now = 'CLERK_2', to] = [ladder[place], ladder[place - 1]]
   if (to === undefined) return { to: null, from: null, lines: [{ zh: '已是最高职级', en: 'This is the highest grade' }] }
 
-  const years = count('CS-RANK-YEARS', grades[to].zh, everywhere)
+  const years = count('CS-RANK-YEARS', grades[to].zh, nationalDefault)
   const counted = countYears(since, years, career.outcomes)
   const lines = [
-    said('CS-RANK-YEARS', everywhere, {
+    said('CS-RANK-YEARS', nationalDefault, {
       zh: `${dated(since).zh}起任${grades[now].zh}或相当层次职务，晋升${grades[to].zh}须满${years}年`,
       en: `${grades[now].en}, or an office that stands for it, since ${dated(since).en}; the next grade takes ${years} years`,
     }).sentence,

@@ -1,5 +1,5 @@
 /** Blind review of an application: what a reviewer must not read, and who must not be one. Source: domain.md §8.3. */
-import type { Sentence } from '../rule.ts'
+import type { LocalizedText } from '../rule.ts'
 
 /** What is on record of an applicant. */
 export interface Applicant {
@@ -66,7 +66,7 @@ export const nameLeftIn = (text: string, applicant: Applicant): string | undefin
   allNamesOf(applicant).find((name) => plain(text).includes(plain(name))) ?? text.normalize('NFKC').match(contacts)?.[0]
 
 /** Why they must not review this application, if anything on record says so. */
-export function conflictOf(reviewer: Reviewer, applicant: Applicant): Sentence | undefined {
+export function conflictOf(reviewer: Reviewer, applicant: Applicant): LocalizedText | undefined {
   const isMeant = (said: string) =>
     plain(`${applicant.name}|${applicant.unit}|${applicant.line}`).includes(plain(said)) ||
     namesOf({ ...applicant, signers: '' }).some((name) => plain(said).includes(plain(name)))

@@ -2,7 +2,7 @@
 import { said } from '../cite.ts'
 import { addDays, addYears, daysFrom } from '../dates.ts'
 import { dated } from '../deadlines.ts'
-import { count, type Sentence, type When } from '../rule.ts'
+import { count, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** A position as the law sees it. */
 export interface Seat {
@@ -67,13 +67,13 @@ export interface Finding {
   kind: keyof typeof kinds
   weight: 'BARS' | 'ASKS' | 'NOTE'
   holderId: string
-  sentence: Sentence
+  sentence: LocalizedText
 }
 
 type Seats = ReadonlyMap<string, Seat>
 type Found = [kind: Finding['kind'], zh: string, en: string]
 
-const finding = (holderId: string, [kind, zh, en]: Found, when: When): Finding => ({
+const finding = (holderId: string, [kind, zh, en]: Found, when: RuleContext): Finding => ({
   kind,
   weight: kinds[kind][0],
   holderId,
@@ -125,7 +125,7 @@ function avoidance(one: Holder, seat: Seat, other: Holder, theirs: readonly Seat
   })
 }
 
-function promotion(holder: Holder, to: Seat, when: When): Found[] {
+function promotion(holder: Holder, to: Seat, when: RuleContext): Found[] {
   const { name, offices, sanctionUntil = '', trialUntil = '' } = holder
   const rung = Math.max(0, ...running(holder, when.on).map((office) => office.rung))
   if (to.rung <= rung) return []
@@ -171,7 +171,7 @@ function promotion(holder: Holder, to: Seat, when: When): Found[] {
   ]
 }
 
-function terms(holder: Holder, to: Seat | undefined, leaves: readonly Seat[], when: When): Found[] {
+function terms(holder: Holder, to: Seat | undefined, leaves: readonly Seat[], when: RuleContext): Found[] {
   const { name, offices } = holder
   const [most, least] = [count('CADRE-TENURE', 'maxYears', when), count('CADRE-TENURE', '计为一个任期', when)]
   const hasServed = offices.some(
@@ -199,7 +199,7 @@ function terms(holder: Holder, to: Seat | undefined, leaves: readonly Seat[], wh
 }
 
 /** What speaks against these moves, in their order. What was wrong before and stays as it is is not among it. @param moves at most one of each holder */
-export function findingsOf(all: readonly Seat[], holders: readonly Holder[], moves: readonly Move[], when: When): Finding[] {
+export function findingsOf(all: readonly Seat[], holders: readonly Holder[], moves: readonly Move[], when: RuleContext): Finding[] {
   const seats = new Map(all.map((seat) => [seat.id, seat]))
   const after = new Map(
     holders.map((holder) => {
@@ -250,7 +250,7 @@ export function findingsOf(all: readonly Seat[], holders: readonly Holder[], mov
 }
 
 /** Kin who stand today where they must not, as two do who have married since. Each pair once. */
-export function kinInLine(all: readonly Seat[], holders: readonly Holder[], when: When): Finding[] {
+export function kinInLine(all: readonly Seat[], holders: readonly Holder[], when: RuleContext): Finding[] {
   const seats = new Map(all.map((seat) => [seat.id, seat]))
   return holders.flatMap((one, n) =>
     holders

@@ -2,7 +2,7 @@
 import { said } from '../cite.ts'
 import { addDays, addMonths, addYears } from '../dates.ts'
 import { shareOf } from './gradeQuota.ts'
-import { count, everywhere, type Sentence, type When } from '../rule.ts'
+import { count, nationalDefault, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** Last day of the probation of somebody who reported for work on this day. */
 export const recruitUntil = (since: string, at: string): string =>
@@ -10,10 +10,10 @@ export const recruitUntil = (since: string, at: string): string =>
 
 /** Last day of a sanction that was given on this day. @param name as CS-SANCTION calls it */
 export const sanctionUntil = (name: '警告' | '记过' | '记大过' | '降级撤职', since: string): string =>
-  addDays(addMonths(since, count('CS-SANCTION', name, everywhere)), -1)
+  addDays(addMonths(since, count('CS-SANCTION', name, nationalDefault)), -1)
 
 /** How many of those who are assessed may be 优秀. @param approved the higher share was agreed to */
-export function excellentCap(assessed: number, approved: boolean, when: When): { most: number; sentence: Sentence } {
+export function excellentCap(assessed: number, approved: boolean, when: RuleContext): { most: number; sentence: LocalizedText } {
   const { most, sum } = shareOf(assessed, 'CS-EXCELLENT', approved ? 'approvedMax' : 'max', when)
   const { sentence } = said('CS-EXCELLENT', when, {
     zh: `参加考核${assessed}人，${approved ? '经批准' : ''}优秀最多${most}人（${sum.zh}）`,
@@ -23,10 +23,10 @@ export function excellentCap(assessed: number, approved: boolean, when: When): {
 }
 
 /** What follows from 不称职. @param again the year before was 不称职 too */
-export const unfitMeans = (again: boolean): Sentence =>
+export const unfitMeans = (again: boolean): LocalizedText =>
   said(
     'CS-UNFIT',
-    everywhere,
+    nationalDefault,
     again
       ? { zh: '连续两年不称职，予以辞退', en: 'Unfit for two years running: they are dismissed' }
       : {
@@ -41,16 +41,16 @@ const monthsOf = (day: string) => Number(day.slice(0, 4)) * 12 + Number(day.slic
  * The month in which somebody reaches the legal age of retirement, YYYY-MM. They may ask to go earlier or later; that is not foreseen.
  * @param who `SENIOR_WOMAN`: in an office of 县处级 or above, who stays to sixty; the gradual delay leaves that rule as it is
  */
-export function retirementOf(bornOn: string, who: 'MAN' | 'WOMAN' | 'SENIOR_WOMAN'): { month: string; sentence: Sentence } {
+export function retirementOf(bornOn: string, who: 'MAN' | 'WOMAN' | 'SENIOR_WOMAN'): { month: string; sentence: LocalizedText } {
   const id = who === 'SENIOR_WOMAN' ? 'CS-RETIRE-SENIOR' : 'CS-RETIRE'
-  const number = (name: string) => count(id, name, everywhere)
+  const number = (name: string) => count(id, name, nationalDefault)
   const age = number({ MAN: '男', WOMAN: '女', SENIOR_WOMAN: 'years' }[who])
   const before = addYears(bornOn, age)
   const passed = who === 'SENIOR_WOMAN' ? -1 : monthsOf(before) - number('起始年') * 12
   const delay = passed < 0 ? 0 : Math.min(number('最多延迟月数'), Math.floor(passed / number('每几个月延迟一个月')) + 1)
   const month = addMonths(before, delay).slice(0, 7)
   const inChinese = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7))}月`
-  const { sentence } = said(id, everywhere, {
+  const { sentence } = said(id, nationalDefault, {
     zh: `${inChinese(before)}满${age}周岁，${delay === 0 ? '当月' : `延迟${delay}个月，${inChinese(month)}`}到退休年龄`,
     en: `${age} in ${before.slice(0, 7)}${delay === 0 ? '' : `, and ${delay} months later by the gradual delay`}: retires in ${month}`,
   })

@@ -1,5 +1,5 @@
 /** 三龄: age, years of work and years in the Party, each counted from a day that papers of the archive prove. Source: CADRE-BIRTHDAY. */
-import type { Sentence } from '../rule.ts'
+import type { LocalizedText } from '../rule.ts'
 import { yearsOld } from '../membership/transfer.ts'
 
 /** What a paper of the archive says of one of the three days: a day, or only its month. */
@@ -16,7 +16,7 @@ export interface Reckoned {
   state: 'PROVED' | 'UNPROVED' | 'CONFLICT' | 'DECIDED'
   /** In a conflict, what the earliest paper says; null where papers of that day disagree. */
   proposed: string | null
-  sum: Sentence
+  sum: LocalizedText
 }
 
 /** A month agrees with each of its days. */

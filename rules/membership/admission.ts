@@ -3,10 +3,10 @@ import { addWorkingDays } from '../calendar.ts'
 import { inChinese, said } from '../cite.ts'
 import { addDays, addMonths, addYears } from '../dates.ts'
 import { dated, type Deadline, deadline, probationEnds } from '../deadlines.ts'
-import { count, rule, type Ruled, type When } from '../rule.ts'
+import { count, rule, type CitedVerdict, type RuleContext } from '../rule.ts'
 
 /** First day on which somebody may apply. */
-export function adultFrom(bornOn: string, when: When): Deadline {
+export function adultFrom(bornOn: string, when: RuleContext): Deadline {
   const years = count('DEV-01', 'minAge', when)
   const day = addYears(bornOn, years)
   return deadline('DEV-01', when, day, {
@@ -40,7 +40,7 @@ export function examinationsBy(since: string, day: string, at: string): number {
 }
 
 /** Was the course long enough? Either number will do. */
-export function isTrained(days: number, hours: number, when: When): Ruled & { met: boolean } {
+export function isTrained(days: number, hours: number, when: RuleContext): CitedVerdict & { met: boolean } {
   const [leastDays, leastHours] = [count('DEV-11', 'minDays', when), count('DEV-11', 'orHours', when)]
   const met = days >= leastDays || hours >= leastHours
   const sentence = {

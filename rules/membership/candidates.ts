@@ -1,9 +1,9 @@
 /** 差额: how many candidates an election of committee members needs at least. */
 import { said } from '../cite.ts'
-import { type Ruled, rule, type When } from '../rule.ts'
+import { type CitedVerdict, rule, type RuleContext } from '../rule.ts'
 
 /** At least a fifth more than there are seats, rounded up, and at least one more. Whole numbers: the ratio is read as a share of 100. */
-export function leastCandidates(seats: number, when: When): { seats: number; need: number } & Ruled {
+export function leastCandidates(seats: number, when: RuleContext): { seats: number; need: number } & CitedVerdict {
   const { minRatio, minExtra } = rule('ELEC-SURPLUS', when).params
   const percent = Math.round(Number(minRatio) * 100)
   const hundredths = seats * (100 + percent)

@@ -4,12 +4,12 @@
  */
 import { said } from '../cite.ts'
 import { addMonths } from '../dates.ts'
-import { count, rule, type Ruled, type Sentence, type When } from '../rule.ts'
+import { count, rule, type CitedVerdict, type LocalizedText, type RuleContext } from '../rule.ts'
 
-interface Category extends Sentence {
+interface Category extends LocalizedText {
   ruleId: string
   /** What the rate is applied to, and the rule that states the rates. Without, the amount does not depend on income. */
-  base?: Sentence & { rates: string }
+  base?: LocalizedText & { rates: string }
 }
 
 const categories = {
@@ -81,7 +81,7 @@ export const monthAfter = (month: string, n = 1): string => addMonths(`${month}-
 const english = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 
 /** 2026年3月, 2026年3月至5月. */
-export function monthsInWords(first: string, last = first): Sentence {
+export function monthsInWords(first: string, last = first): LocalizedText {
   const [year, month] = [first.slice(0, 4), Number(first.slice(5))]
   const one = { zh: `${year}年${month}月`, en: `${english[month - 1]} ${year}` }
   if (first === last) return one
@@ -90,7 +90,7 @@ export function monthsInWords(first: string, last = first): Sentence {
 }
 
 /** The least and the most of a farmer, and what those without income pay. */
-export function fixedDues(when: When): { least: number; most: number; withoutIncome: number } {
+export function fixedDues(when: RuleContext): { least: number; most: number; withoutIncome: number } {
   const { farmer, student_etc: others } = rule('FEE-FARMER', when).params as { farmer: [number, number]; student_etc: number }
   return { least: Math.round(farmer[0] * 100), most: Math.round(farmer[1] * 100), withoutIncome: Math.round(others * 100) }
 }
@@ -102,7 +102,7 @@ export interface Declared {
 }
 
 /** What is wrong with what was declared, if anything. */
-export function declaredAmiss({ category, fen }: Declared, when: When): Sentence | undefined {
+export function declaredAmiss({ category, fen }: Declared, when: RuleContext): LocalizedText | undefined {
   const { base } = duesCategories[category]
   const { least, most } = fixedDues(when)
   if (category === 'FARMER' && (fen === null || fen < least || fen > most))
@@ -117,14 +117,14 @@ export function declaredAmiss({ category, fen }: Declared, when: When): Sentence
   }
 }
 
-export interface MonthlyDues extends Ruled {
+export interface MonthlyDues extends CitedVerdict {
   monthly: number
   /** Per cent of the whole base; null where the amount is fixed. */
   percent: number | null
 }
 
 /** The dues of one month. The rate of the bracket applies to the whole base, not to the part above its limit. */
-export function monthlyDues({ category, fen }: Declared, when: When): MonthlyDues {
+export function monthlyDues({ category, fen }: Declared, when: RuleContext): MonthlyDues {
   const { ruleId, base, ...who } = duesCategories[category]
   if (base === undefined) {
     const { least, most, withoutIncome } = fixedDues(when)
@@ -213,21 +213,21 @@ export function paidThrough(months: readonly DuesMonth[], thisMonth: string): st
 }
 
 /** The last month that may be paid today: a quarter at once. */
-export const lastMonthAhead = (when: When): string => monthAfter(when.on.slice(0, 7), count('FEE-TIMES', 'atOnce', when) - 1)
+export const lastMonthAhead = (when: RuleContext): string => monthAfter(when.on.slice(0, 7), count('FEE-TIMES', 'atOnce', when) - 1)
 
 export interface ToPay {
   fen: number
   /** What it does to each month. Less than nothing: what was paid too much for that month is set off. */
   parts: MonthPart[]
-  sentence: Sentence
+  sentence: LocalizedText
   /** Why the branch has to say that it agrees: a month is older than what is paid late as a rule. */
-  late: Sentence | null
+  late: LocalizedText | null
 }
 
 const sumOf = (parts: readonly MonthPart[]) => parts.reduce((sum, { fen }) => sum + fen, 0)
 
 /** What is to pay so that nothing is open up to this month. No month is passed over, and what was paid too much is set off first. */
-export function toPay(months: readonly DuesMonth[], until: string, when: When): ToPay {
+export function toPay(months: readonly DuesMonth[], until: string, when: RuleContext): ToPay {
   const open = months.filter(({ month, due, paid }) => month <= until && paid < due)
   const owed = open.map(({ month, due, paid }) => ({ month, fen: due - paid }))
   const setOff: MonthPart[] = []
@@ -260,7 +260,7 @@ function runsOf(open: readonly DuesMonth[]) {
 }
 
 /** A difference that comes from a new assessment is nobody's delay. */
-function lateAmong(open: readonly DuesMonth[], when: When): Sentence | null {
+function lateAmong(open: readonly DuesMonth[], when: RuleContext): LocalizedText | null {
   const most = count('FEE-BACKPAY', 'months', when)
   const oldest = open.find(({ paid }) => paid === 0)?.month
   if (oldest === undefined || monthAfter(oldest, most) >= when.on.slice(0, 7)) return null
@@ -272,7 +272,7 @@ function lateAmong(open: readonly DuesMonth[], when: When): Sentence | null {
 }
 
 /** 自愿多交: where it goes. From the limit on, all of it goes to the centre. */
-export function voluntaryDues(fen: number, when: When): Ruled & { toCentre: boolean } {
+export function voluntaryDues(fen: number, when: RuleContext): CitedVerdict & { toCentre: boolean } {
   const limit = count('FEE-LARGE', 'yuan', when)
   const toCentre = fen >= limit * 100
   return {

@@ -2,7 +2,7 @@
 import { fractionOf, inSigns, leastOf } from '../arithmetic.ts'
 import { said } from '../cite.ts'
 import { type Attendance, electionQuorum, electionWinner, resolution } from '../party-life/quorum.ts'
-import { count, rule, type Sentence, type When } from '../rule.ts'
+import { count, rule, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** One ballot: for which office, how many seats, who stands on it, who casts it and why it is cast. */
 export interface Round {
@@ -25,7 +25,10 @@ interface Room {
 }
 
 /** 应到会 and four fifths. Somebody is left out only with the superior's consent and the vote of the meeting, and never when they have come. */
-export function judgeSitting(room: Room, when: When): Attendance & { met: boolean; away: string[]; excluded: string[]; sums: Sentence[] } {
+export function judgeSitting(
+  room: Room,
+  when: RuleContext,
+): Attendance & { met: boolean; away: string[]; excluded: string[]; sums: LocalizedText[] } {
   const present = room.electors.filter((id) => room.present.includes(id)).length
   const away = room.consented.filter((id) => room.electors.includes(id) && !room.present.includes(id))
   const all = room.electors.length
@@ -57,8 +60,8 @@ export function judgeSitting(room: Room, when: When): Attendance & { met: boolea
 export function tellersAmiss(
   { scrutineers, counters }: { scrutineers: readonly string[]; counters: readonly string[] },
   able: readonly string[],
-  when: When,
-): Sentence | undefined {
+  when: RuleContext,
+): LocalizedText | undefined {
   const least = count('ELEC-TELLERS', 'min', when)
   const all = [...scrutineers, ...counters]
   const say = (zh: string, en: string) => said('ELEC-TELLERS', when, { zh, en }).sentence
@@ -83,12 +86,12 @@ interface Line {
   abstain: number
   writtenIn: boolean
   result: 'ELECTED' | 'TIED' | 'NOT_ELECTED'
-  why: Sentence
+  why: LocalizedText
 }
 
 export interface Counted {
   /** What does not add up; then nothing else is said. `field` is a number of the tally, `votes`, or the id of a member. */
-  amiss?: { field: string; sentence: Sentence }
+  amiss?: { field: string; sentence: LocalizedText }
   /** More ballots came back than there were voters. */
   isVoid: boolean
   /** The most votes first. */
@@ -96,13 +99,13 @@ export interface Counted {
   elected: string[]
   tied: string[]
   /** Each sum, the outcome last. */
-  sums: Sentence[]
+  sums: LocalizedText[]
 }
 
 const nothing = { isVoid: false, lines: [], elected: [], tied: [], sums: [] }
 const sumOf = (numbers: readonly number[]) => numbers.reduce((sum, n) => sum + n, 0)
 
-export function judgeCount(round: Round, heads: Attendance, tally: Tally, when: When): Counted {
+export function judgeCount(round: Round, heads: Attendance, tally: Tally, when: RuleContext): Counted {
   const { handedOut, returned, invalid, votes } = tally
   if (returned > Math.min(handedOut, heads.present)) {
     const [zh, en] =
@@ -156,7 +159,7 @@ export function judgeCount(round: Round, heads: Attendance, tally: Tally, when: 
 }
 
 /** What it takes to be elected in this round. */
-export function toWin({ why }: Pick<Round, 'why'>, heads: Attendance, when: When): Sentence {
+export function toWin({ why }: Pick<Round, 'why'>, heads: Attendance, when: RuleContext): LocalizedText {
   if (why === 'TIE') return said('ELEC-TIE', when, { zh: '再次投票，得赞成票多的当选', en: 'In a run-off the most votes win' }).sentence
   const byPresent = rule('ELEC-WINNER', when).params['winnerBase'] === 'PRESENT'
   const [base, zh, en] = byPresent ? [heads.present, '实到会', 'present'] : [heads.eligible, '应到会', 'expected']
@@ -168,7 +171,7 @@ export function toWin({ why }: Pick<Round, 'why'>, heads: Attendance, when: When
   }).sentence
 }
 
-function outcome({ seats }: Round, elected: number, tied: number, when: When): Sentence {
+function outcome({ seats }: Round, elected: number, tied: number, when: RuleContext): LocalizedText {
   const [zh, en, open] = [`应选${seats}人，当选${elected}人`, `${elected} elected for ${seats} seats`, seats - elected]
   if (open === 0) return { zh: `${zh}。`, en: `${en}.` }
   return tied > 0
@@ -232,13 +235,13 @@ function tallyAmiss(
 }
 
 /** Is a committee near enough to its number to stay smaller? @param size those who sit in it so far */
-export function isNearlyFull(size: number, open: number, when: When): boolean {
+export function isNearlyFull(size: number, open: number, when: RuleContext): boolean {
   const { seats } = rule('ORG-COMMITTEE-MIN', when).params as { seats: { min: number } }
   return open > 0 && open <= count('ELEC-FEWER', 'max', when) && size >= seats.min
 }
 
 /** The meeting's vote on leaving the empty seats empty. */
-export function judgeFewer({ eligible, present }: Attendance, agree: number, when: When): { met: boolean; sentence: Sentence } {
+export function judgeFewer({ eligible, present }: Attendance, agree: number, when: RuleContext): { met: boolean; sentence: LocalizedText } {
   if (agree > present)
     return {
       met: false,

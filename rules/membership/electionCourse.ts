@@ -2,7 +2,7 @@
 import { leastCandidates } from './candidates.ts'
 import { isNearlyFull, type Round } from './electionCount.ts'
 import type { Attendance } from '../party-life/quorum.ts'
-import type { Sentence, When } from '../rule.ts'
+import type { LocalizedText, RuleContext } from '../rule.ts'
 
 type Office = Round['office']
 
@@ -116,7 +116,7 @@ function afterwards(now: SoFar, happening: Happening): SoFar {
 
 const offices = ['MEMBER', 'SECRETARY', 'DEPUTY'] as const
 
-export function courseOf(plan: Plan, happenings: readonly Happening[], when: When): Course {
+export function courseOf(plan: Plan, happenings: readonly Happening[], when: RuleContext): Course {
   const kept = standing(happenings)
   const now = kept.reduce(afterwards, { slate: null, elected: [], seats: plan.members, tie: null, sittings: [], voted: [] })
   const { slate, elected, sittings, tie } = now
@@ -146,7 +146,7 @@ export function courseOf(plan: Plan, happenings: readonly Happening[], when: Whe
   return { plan, slate, elected, open, committee, round, sitting, next, mayReduce: isShort ? sitting : null, mayStrike }
 }
 
-function nextFor(round: Round | null, sitting: Sitting | null, when: When): Course['next'] {
+function nextFor(round: Round | null, sitting: Sitting | null, when: RuleContext): Course['next'] {
   if (round === null) return 'REPORT'
   const least = round.office === 'MEMBER' && round.why !== 'TIE' ? leastCandidates(round.seats, when).need : 1
   if (round.candidates.length < least) return 'NOMINATE'
@@ -181,8 +181,8 @@ export function slateAmiss(
   course: Pick<Course, 'plan' | 'elected' | 'open' | 'committee'>,
   slate: Slate,
   electable: readonly string[],
-  when: When,
-): Sentence | undefined {
+  when: RuleContext,
+): LocalizedText | undefined {
   const { open, committee, plan } = course
   const say = (zh: string, en: string) => ({ zh, en })
   const leaders = [...slate.SECRETARY, ...slate.DEPUTY]

@@ -2,19 +2,19 @@
 import { said } from '../cite.ts'
 import { addYears } from '../dates.ts'
 import { dated, remindOn } from '../deadlines.ts'
-import { count, rule, type Ruled, type When } from '../rule.ts'
+import { count, rule, type CitedVerdict, type RuleContext } from '../rule.ts'
 
 interface Ending {
   nominalEndOn: string
   extendedTo: string | null
 }
 
-interface Timing extends Ruled {
+interface Timing extends CitedVerdict {
   is: 'TOO_EARLY' | 'EARLY' | 'ON_TIME' | 'LATE'
 }
 
 /** On time is from the reminder to the end of the term. An election that is late is still held. */
-export function electionTiming({ nominalEndOn, extendedTo }: Ending, day: string, when: When): Timing {
+export function electionTiming({ nominalEndOn, extendedTo }: Ending, day: string, when: RuleContext): Timing {
   const years = count('ORG-TERM-EXTEND', 'maxYears', when)
   const [earliest, usual, last] = [addYears(nominalEndOn, -years), remindOn(nominalEndOn, when).day, extendedTo ?? nominalEndOn]
   const [end, on, first] = [dated(last), dated(day), dated(earliest)]
@@ -39,7 +39,11 @@ export function electionTiming({ nominalEndOn, extendedTo }: Ending, day: string
 }
 
 /** An extension is counted from the day on which the term first was to end, however often it is granted. */
-export function extensionOf({ nominalEndOn, extendedTo }: Ending, until: string, when: When): { met: boolean; latest: string } & Ruled {
+export function extensionOf(
+  { nominalEndOn, extendedTo }: Ending,
+  until: string,
+  when: RuleContext,
+): { met: boolean; latest: string } & CitedVerdict {
   const years = count('ORG-TERM-EXTEND', 'maxYears', when)
   const latest = addYears(nominalEndOn, years)
   const [end, now, last] = [dated(nominalEndOn), dated(extendedTo ?? nominalEndOn), dated(latest)]
@@ -54,7 +58,7 @@ export function extensionOf({ nominalEndOn, extendedTo }: Ending, until: string,
 }
 
 /** How many seats the committee of a branch has; none below the threshold. It advises: the superior may approve otherwise. */
-export function committeeAdvice(full: number, when: When): { usual: number; fewest: number; hardMax: number } & Ruled {
+export function committeeAdvice(full: number, when: RuleContext): { usual: number; fewest: number; hardMax: number } & CitedVerdict {
   const { min, seats } = rule('ORG-COMMITTEE-MIN', when).params as { min: number; seats: { min: number; max: number; hardMax: number } }
   const sentence =
     full < min

@@ -1,6 +1,6 @@
 /** 党内统计: the day it is taken on, the bands of age, and the difference to the year before in a sentence. */
 import { addMonths } from '../dates.ts'
-import { count, type Sentence } from '../rule.ts'
+import { count, type LocalizedText } from '../rule.ts'
 
 const ruleId = 'MEM-STATISTICS'
 
@@ -13,7 +13,7 @@ export const lockBy = (year: number, at: string): string => addMonths(yearEnd(ye
 export interface AgeBand {
   /** The lowest age in it, in full years. */
   from: number
-  words: Sentence
+  words: LocalizedText
 }
 
 /** The bands of a year, the youngest first. */
@@ -40,12 +40,12 @@ export function ageBandOf(bornOn: string, year: number, at: string): AgeBand {
 
 /** One reason for which there are more members, or with a negative count fewer. */
 interface Reason {
-  words: Sentence
+  words: LocalizedText
   count: number
 }
 
 /** Beginning and end are counted apart from the reasons, so what the reasons leave open is said too. */
-export function explainYear(beginning: number, reasons: readonly Reason[], end: number): { unexplained: number; sentence: Sentence } {
+export function explainYear(beginning: number, reasons: readonly Reason[], end: number): { unexplained: number; sentence: LocalizedText } {
   const difference = end - beginning
   const unexplained = difference - reasons.reduce((sum, reason) => sum + reason.count, 0)
   const rest =

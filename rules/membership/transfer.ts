@@ -2,7 +2,7 @@
 import { addWorkingDays } from '../calendar.ts'
 import { addDays, addMonths } from '../dates.ts'
 import { dated, type Deadline, deadline } from '../deadlines.ts'
-import { count, rule, type Sentence, type When } from '../rule.ts'
+import { count, rule, type LocalizedText, type RuleContext } from '../rule.ts'
 
 export interface Journey {
   issuedOn: string
@@ -18,9 +18,9 @@ export interface Journey {
 const atWork = (day: string, county: string): string => addWorkingDays(addDays(day, -1), 1, county)
 
 /** So many days a letter may be valid at most. */
-const longestLetter = (when: When): number => count('TRF-VALIDITY', 'maxDays', when)
+const longestLetter = (when: RuleContext): number => count('TRF-VALIDITY', 'maxDays', when)
 
-function usualDays({ from, to }: Journey, when: When): [days: number, why: Sentence] {
+function usualDays({ from, to }: Journey, when: RuleContext): [days: number, why: LocalizedText] {
   const { inCity, outCity } = rule('TRF-VALIDITY', when).params['localDefaults'] as Record<'inCity' | 'outCity', number>
   if (to === null) return [longestLetter(when), { zh: '转往省外或军队', en: 'to another province or the army' }]
   return to.slice(0, 4) === from.slice(0, 4)

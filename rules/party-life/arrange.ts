@@ -30,7 +30,7 @@ import {
 import type { GatheringKind } from './gatheringKinds.ts'
 import { agendaFor, type Reason, titleFor, whyAddition, whyGathering, whyUnmet } from './arrangeWords.ts'
 import type { CalendarDay } from '../calendar.ts'
-import { everywhere, rule, type Sentence, type When, wording } from '../rule.ts'
+import { nationalDefault, rule, type LocalizedText, type RuleContext, wording } from '../rule.ts'
 
 /** When and where these people usually meet. */
 export interface Habit {
@@ -66,12 +66,12 @@ export interface Asked {
 export interface ProposedGathering extends Sitting {
   kinds: GatheringKind[]
   groupId: string | null
-  title: Sentence
+  title: LocalizedText
   mode: Habit['mode']
   place: string
   meets: Reason[]
-  agenda: Sentence[]
-  why: Sentence
+  agenda: LocalizedText[]
+  why: LocalizedText
   clashes: Clash[]
 }
 
@@ -82,14 +82,14 @@ export interface ProposedAddition {
   day: string
   kinds: GatheringKind[]
   meets: Reason[]
-  agenda: Sentence[]
-  why: Sentence
+  agenda: LocalizedText[]
+  why: LocalizedText
 }
 
 export interface Arrangement {
   gatherings: ProposedGathering[]
   additions: ProposedAddition[]
-  unmet: (Reason & { why: Sentence })[]
+  unmet: (Reason & { why: LocalizedText })[]
   /** Needs served; a duty that asks twice is two. */
   served: number
 }
@@ -177,7 +177,7 @@ function fill(days: Filled[], { kind, from, until, duty }: Need, times: number):
 function habitOf(people: People, { habits }: Asked): Habit {
   const own = habits.find((habit) => habit.people === people)
   const all = habits.find((habit) => habit.people === 'ALL')
-  const plain = { start: wording('PLAN-DAY', 'start', everywhere), minutes: null, mode: 'ONSITE' as const, place: all?.place ?? '' }
+  const plain = { start: wording('PLAN-DAY', 'start', nationalDefault), minutes: null, mode: 'ONSITE' as const, place: all?.place ?? '' }
   return own ?? { ...plain, people, days: [], fixed: false }
 }
 
@@ -186,7 +186,7 @@ function costOf(people: People, day: string, habit: Habit, around: Surroundings)
   const together = people === 'ALL' || habit.days.length > 0 ? [] : daysOfAll(around)
   const usual = habit.days.length > 0 ? habit.days : together
   const weekday = around.calendar.get(day)?.weekday
-  const away = usual.length === 0 ? (weekday === rule('PLAN-DAY', everywhere).params['weekday'] ? 0 : 1) : costAway(day, usual)
+  const away = usual.length === 0 ? (weekday === rule('PLAN-DAY', nationalDefault).params['weekday'] ? 0 : 1) : costAway(day, usual)
   const against = clashesOf({ people, day, ...timesOn(people, day, habit, 1, around) }, around)
   return away + against.reduce((sum, { cost }) => sum + cost, 0)
 }
@@ -231,7 +231,7 @@ function proposal(people: People, { day, meets }: Filled, habit: Habit, around: 
   }
 }
 
-function addition({ day, gathering, meets }: Filled, when: When): ProposedAddition[] {
+function addition({ day, gathering, meets }: Filled, when: RuleContext): ProposedAddition[] {
   if (gathering === undefined) return []
   const kinds = inOrder(meets.map(({ kind }) => kind))
   const { id: gatheringId, title } = gathering
@@ -240,7 +240,7 @@ function addition({ day, gathering, meets }: Filled, when: When): ProposedAdditi
 
 /** As PLAN-TOGETHER names them: the theme day first. */
 function inOrder(kinds: readonly GatheringKind[]): GatheringKind[] {
-  const order = rule('PLAN-TOGETHER', everywhere).params['together']
+  const order = rule('PLAN-TOGETHER', nationalDefault).params['together']
   const place = (kind: string) => (Array.isArray(order) ? order.indexOf(kind) : 0)
   return kinds.toSorted((a, b) => place(a) - place(b))
 }

@@ -2,13 +2,13 @@
 import { dayIn, isAlive, type KnownGathering, type People, peopleOf } from './arrangeNeeds.ts'
 import type { CalendarDay } from '../calendar.ts'
 import { addDays, daysFrom } from '../dates.ts'
-import { count, everywhere, rule, type Sentence } from '../rule.ts'
+import { count, nationalDefault, rule, type LocalizedText } from '../rule.ts'
 
 export interface Clash {
   what: 'HOLIDAY' | 'LOCAL_HOLIDAY' | 'MAKE_UP' | 'SAME_PEOPLE' | 'NO_NOTICE' | 'MARKET'
   /** How much it speaks against the day. Source: PLAN-DAY. */
   cost: number
-  sentence: Sentence
+  sentence: LocalizedText
 }
 
 /** What the branch wishes on market days: hold gatherings then, avoid them, or neither. */
@@ -30,12 +30,12 @@ export interface Surroundings {
   calendar: ReadonlyMap<string, CalendarDay>
   gatherings: readonly KnownGathering[]
   /** Proposed but not yet accepted. */
-  proposed: readonly (Sitting & { title: Sentence })[]
+  proposed: readonly (Sitting & { title: LocalizedText })[]
   marketWish: MarketWish
 }
 
 const cost = (name: string): number => {
-  const { costs } = rule('PLAN-DAY', everywhere).params
+  const { costs } = rule('PLAN-DAY', nationalDefault).params
   const value: unknown = typeof costs === 'object' && costs !== null ? Reflect.get(costs, name) : undefined
   if (typeof value !== 'number') throw new Error(`rules.json: PLAN-DAY states no cost ${name}`)
   return value
@@ -62,7 +62,7 @@ function ofDay(day: string, { today, calendar, marketWish }: Surroundings): Clas
   if (about?.work === 'MAKE_UP') {
     found.push({ what: 'MAKE_UP', cost: cost('makeUp'), sentence: { zh: '这个周末调休上班', en: 'A weekend on which people work' } })
   }
-  const enough = addDays(today, count('PLAN-DAY', 'noticeDays', everywhere))
+  const enough = addDays(today, count('PLAN-DAY', 'noticeDays', nationalDefault))
   if (day < enough) {
     found.push({
       what: 'NO_NOTICE',
@@ -109,7 +109,7 @@ function meets(a: Sitting, b: Sitting): boolean {
 }
 
 /** The usual length where none is set. Source: PLAN-DAY. */
-export const minutesFor = (kinds: number): number => kinds * count('PLAN-DAY', 'minutesEach', everywhere)
+export const minutesFor = (kinds: number): number => kinds * count('PLAN-DAY', 'minutesEach', nationalDefault)
 
 export function sittingOf(gathering: KnownGathering): Sitting {
   const { plannedStart, plannedEnd, kinds } = gathering

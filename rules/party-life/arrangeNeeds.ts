@@ -3,7 +3,7 @@ import { dayOf } from '../dates.ts'
 import { type GatheringKind, kindOf } from './gatheringKinds.ts'
 import { periodOf } from '../periods.ts'
 import { isAhead, isGoing } from './phases.ts'
-import { everywhere, rule, type When } from '../rule.ts'
+import { nationalDefault, rule, type RuleContext } from '../rule.ts'
 
 /** A duty as planning looks at it. */
 export interface AskedDuty {
@@ -65,7 +65,7 @@ export const peopleOf = ({ kinds, groupId }: Pick<KnownGathering, 'kinds' | 'gro
 
 /** The kind usually held together with this one. */
 export function partnerOf(kind: string): string | undefined {
-  const { pairs } = rule('PLAN-TOGETHER', everywhere).params
+  const { pairs } = rule('PLAN-TOGETHER', nationalDefault).params
   const pair = (Array.isArray(pairs) ? pairs : []).map(strings).find((each) => each.includes(kind))
   return pair?.find((each) => each !== kind)
 }
@@ -108,7 +108,7 @@ export function needsOf({ today, county, until, duties, gatherings, groups, wish
 const isOpen = ({ kind, state, periodEnd, required, done }: AskedDuty, today: string, until: string) =>
   kind !== null && (state === 'UPCOMING' || state === 'DUE_SOON') && periodEnd >= today && periodEnd <= until && required > done
 
-function needsOfDuty(duty: AskedDuty, alive: readonly KnownGathering[], groups: readonly { id: string }[], when: When): Need[] {
+function needsOfDuty(duty: AskedDuty, alive: readonly KnownGathering[], groups: readonly { id: string }[], when: RuleContext): Need[] {
   const { kind, ruleId, period, periodStart, periodEnd, required, done } = duty
   if (kind === null) return []
   const first = usualStart(duty, when)
@@ -125,7 +125,7 @@ function needsOfDuty(duty: AskedDuty, alive: readonly KnownGathering[], groups: 
 }
 
 /** Some yearly gatherings generally belong to one quarter (`quarter` in rules.json); while it lies ahead they wait for it. */
-function usualStart({ ruleId, periodStart, periodEnd }: AskedDuty, when: When): string {
+function usualStart({ ruleId, periodStart, periodEnd }: AskedDuty, when: RuleContext): string {
   const { quarter } = rule(ruleId, when).params
   if (typeof quarter !== 'number') return periodStart
   const month = String(quarter * 3).padStart(2, '0')

@@ -3,12 +3,12 @@ import { cite } from '../cite.ts'
 import { shortDay } from '../dates.ts'
 import { type GatheringKind, gatheringKinds } from './gatheringKinds.ts'
 import { nameOfPeriod, type Per } from '../periods.ts'
-import { type Sentence, type When, within } from '../rule.ts'
+import { type LocalizedText, type RuleContext, within } from '../rule.ts'
 
-const nameOf = (kind: GatheringKind): Sentence => within(gatheringKinds[kind])
+const nameOf = (kind: GatheringKind): LocalizedText => within(gatheringKinds[kind])
 
 /** Who lectures stands on the agenda, so that the notice, the record and the printed minutes all say it. */
-export const lectureBy = (name: string): Sentence =>
+export const lectureBy = (name: string): LocalizedText =>
   name === '' ? { zh: '党课', en: 'Lecture' } : { zh: `党课：${name}`, en: `Lecture: ${name}` }
 
 /** Who lectures, as an item of an agenda says it: empty when it is not said yet, undefined when the item is something else. */
@@ -18,11 +18,11 @@ export function lecturerIn(title: string): string | undefined {
 }
 
 /** What is commonly on the agenda. */
-export const agendaFor = (kinds: readonly GatheringKind[]): Sentence[] =>
-  kinds.flatMap((kind): readonly Sentence[] => gatheringKinds[kind].agenda)
+export const agendaFor = (kinds: readonly GatheringKind[]): LocalizedText[] =>
+  kinds.flatMap((kind): readonly LocalizedText[] => gatheringKinds[kind].agenda)
 
 /** 12月主题党日、支部党员大会. */
-export function titleFor(kinds: readonly GatheringKind[], day: string): Sentence {
+export function titleFor(kinds: readonly GatheringKind[], day: string): LocalizedText {
   const month = Number(day.slice(5, 7))
   return {
     zh: `${month}月${kinds.map((kind) => nameOf(kind).zh).join('、')}`,
@@ -31,7 +31,7 @@ export function titleFor(kinds: readonly GatheringKind[], day: string): Sentence
 }
 
 /** A duty as a sentence names it: 第四季度支部党员大会. */
-function named(kind: GatheringKind, { period }: { period: string }): Sentence {
+function named(kind: GatheringKind, { period }: { period: string }): LocalizedText {
   const per: Per = period.length === 4 ? 'YEAR' : period.includes('Q') ? 'QUARTER' : 'MONTH'
   const when = nameOfPeriod({ per, id: period, start: '', end: '' })
   // The year goes without saying where a month or a quarter is named.
@@ -40,7 +40,7 @@ function named(kind: GatheringKind, { period }: { period: string }): Sentence {
 }
 
 /** Where these duties come from, each document once: 《…》第十六条、第十一条. */
-function sourcesOf(reasons: readonly Reason[], when: When): Sentence {
+function sourcesOf(reasons: readonly Reason[], when: RuleContext): LocalizedText {
   const cited = reasons.flatMap(({ duty }) => (duty === null ? [] : [cite(duty.ruleId, when)]))
   const gather = (citations: readonly string[], and: string) => {
     const byDocument = Map.groupBy(citations, (citation) => /^.*》/.exec(citation)?.[0] ?? citation)
@@ -69,7 +69,7 @@ export interface Reason {
 }
 
 /** Why it is proposed: what it meets with its articles, and why this day. */
-export function whyGathering(reasons: readonly Reason[], because: Sentence, when: When): Sentence {
+export function whyGathering(reasons: readonly Reason[], because: LocalizedText, when: RuleContext): LocalizedText {
   const owed = reasons.flatMap(({ kind, duty }) => (duty === null ? [] : [named(kind, duty)]))
   const wished = reasons.flatMap(({ kind, duty }) => (duty === null ? [nameOf(kind)] : []))
   const zh = [
@@ -88,7 +88,7 @@ export function whyGathering(reasons: readonly Reason[], because: Sentence, when
 }
 
 /** Why a kind is added to a gathering that is planned already. */
-export function whyAddition(reasons: readonly Reason[], title: string, day: string, when: When): Sentence {
+export function whyAddition(reasons: readonly Reason[], title: string, day: string, when: RuleContext): LocalizedText {
   const because = {
     zh: `加到${shortDay(day)}已安排的“${title}”里，不用另开一次`,
     en: `added to “${title}”, already planned for ${day}: no gathering more`,
@@ -97,7 +97,7 @@ export function whyAddition(reasons: readonly Reason[], title: string, day: stri
 }
 
 /** Why something cannot be arranged any more. */
-export const whyUnmet = (reason: Reason, missing: number, when: When): Sentence => {
+export const whyUnmet = (reason: Reason, missing: number, when: RuleContext): LocalizedText => {
   const what = reason.duty === null ? nameOf(reason.kind) : named(reason.kind, reason.duty)
   const source = sourcesOf([reason], when)
   return {

@@ -4,13 +4,13 @@
  */
 import { cite } from '../cite.ts'
 import { isFew } from './quorum.ts'
-import { count, everywhere, rule, type Sentence, type When } from '../rule.ts'
+import { count, nationalDefault, rule, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** A record as far as it is looked at. Moments are ISO 8601. */
 export interface RecordToCheck {
   now: string
   /** The day and the county it was held in. */
-  when: When
+  when: RuleContext
   plannedStart: string
   actualStart: string | null
   actualEnd: string | null
@@ -18,7 +18,7 @@ export interface RecordToCheck {
   hostName: string
   hostSigned: boolean
   /** What it counts as, by name. */
-  segments: readonly Sentence[]
+  segments: readonly LocalizedText[]
   agenda: readonly { title: string; note: string }[]
   speeches: readonly { gist: string }[]
   minutes: string
@@ -40,7 +40,7 @@ export interface Elsewhere {
 
 export interface Advice {
   about: 'TIMES' | 'OVERLAP' | 'TEXT' | 'PHOTO' | 'HEADS' | 'PARTS' | 'LINES'
-  sentence: Sentence
+  sentence: LocalizedText
   ruleId: string
 }
 
@@ -49,7 +49,7 @@ const minuteMilliseconds = 60_000
 const hourMilliseconds = 3_600_000
 
 /** How many earlier records are compared. */
-export const earlierRecords = (): number => count(checking, 'earlierRecords', everywhere)
+export const earlierRecords = (): number => count(checking, 'earlierRecords', nationalDefault)
 
 /** What is worth a second look; empty when nothing is. */
 export function recordAdvice(record: RecordToCheck, elsewhere: Elsewhere): Advice[] {
@@ -72,10 +72,10 @@ const hourOf = (moment: string) => new Date(Date.parse(moment) + 8 * hourMillise
 
 function times({ now, plannedStart, actualStart, actualEnd }: RecordToCheck): Found[] {
   if (actualStart === null || actualEnd === null) return []
-  const found: Sentence[] = []
+  const found: LocalizedText[] = []
   const [start, end] = [Date.parse(actualStart), Date.parse(actualEnd)]
   const minutes = Math.round((end - start) / minuteMilliseconds)
-  const [shortest, longest] = [count(checking, 'shortestMinutes', everywhere), count(checking, 'longestHours', everywhere)]
+  const [shortest, longest] = [count(checking, 'shortestMinutes', nationalDefault), count(checking, 'longestHours', nationalDefault)]
   if (minutes < shortest) {
     found.push({ zh: `前后只有 ${minutes} 分钟，时间记对了吗？`, en: `It lasted ${minutes} minutes only: are the times right?` })
   }
@@ -87,11 +87,11 @@ function times({ now, plannedStart, actualStart, actualEnd }: RecordToCheck): Fo
     found.push({ zh: '结束时间还没有到，时间记对了吗？', en: 'The end has not come yet: are the times right?' })
   }
   const hour = hourOf(actualStart)
-  if (hour >= count(checking, 'nightFromHour', everywhere) || hour < count(checking, 'nightUntilHour', everywhere)) {
+  if (hour >= count(checking, 'nightFromHour', nationalDefault) || hour < count(checking, 'nightUntilHour', nationalDefault)) {
     found.push({ zh: `记的是夜里 ${hour} 点开始，上午下午记反了吗？`, en: `It began at ${hour} o'clock at night: is that right?` })
   }
   const apart = Math.abs(start - Date.parse(plannedStart))
-  if (apart > count(checking, 'planDifferenceHours', everywhere) * hourMilliseconds) {
+  if (apart > count(checking, 'planDifferenceHours', nationalDefault) * hourMilliseconds) {
     found.push({
       zh: '开始的日子和通知的不是同一天，日期记对了吗？',
       en: 'It began on another day than the notice said: is the date right?',
@@ -104,7 +104,7 @@ function times({ now, plannedStart, actualStart, actualEnd }: RecordToCheck): Fo
 const mostNamed = 5
 
 /** These people: the first ones by name, and how many they are. */
-function people(names: readonly string[]): Sentence {
+function people(names: readonly string[]): LocalizedText {
   const [few, rest] = [names.slice(0, mostNamed), names.length - mostNamed]
   return {
     zh: `${few.join('、')}${rest > 0 ? `等 ${names.length} 人` : ''}`,
@@ -166,9 +166,9 @@ export const textOf = ({ minutes, agenda, speeches }: Pick<RecordToCheck, 'minut
 
 function sameText(record: RecordToCheck, { texts }: Elsewhere): Found[] {
   const own = bare(textOf(record))
-  if (own.length < count(checking, 'shortestText', everywhere)) return []
+  if (own.length < count(checking, 'shortestText', nationalDefault)) return []
   const runs = runsOf(own)
-  const percent = count(checking, 'alikePercent', everywhere)
+  const percent = count(checking, 'alikePercent', nationalDefault)
   const like = texts.find(({ text }) => alike(runs, bare(text), percent))
   if (like === undefined) return []
   const same = bare(like.text) === own
@@ -219,7 +219,7 @@ const said: Record<string, (record: RecordToCheck) => boolean> = {
   speechGist: ({ speeches, agenda }) => speeches.length > 0 || agenda.some(({ note }) => note.trim() !== ''),
 }
 
-const missing: Record<string, (record: RecordToCheck) => Sentence> = {
+const missing: Record<string, (record: RecordToCheck) => LocalizedText> = {
   time: () => ({ zh: '没有写起止时间。', en: 'Beginning and end are missing.' }),
   place: () => ({ zh: '没有写地点。', en: 'The place is missing.' }),
   host: ({ hostName }) => ({
@@ -266,7 +266,7 @@ function lines({ segments, agenda }: RecordToCheck): Found[] {
 export function proposedEnd(start: string, plannedEnd: string | null, now: string): string {
   const from = Date.parse(start)
   const planned = plannedEnd === null ? 0 : Date.parse(plannedEnd)
-  const usual = planned > from ? planned : from + count(checking, 'usualMinutes', everywhere) * minuteMilliseconds
+  const usual = planned > from ? planned : from + count(checking, 'usualMinutes', nationalDefault) * minuteMilliseconds
   // What is written up within the minute in which it began has lasted that minute.
   return new Date(Math.max(Math.min(usual, Date.parse(now)), from + minuteMilliseconds)).toISOString()
 }

@@ -15,7 +15,7 @@ import { addDays, addMonths, daysFrom } from '../dates.ts'
 import { datedFindings, type Headcount, type Measured } from '../directory/findings.ts'
 import { type GatheringKind, gatheringKinds, kindNames } from './gatheringKinds.ts'
 import { daysCovered, isPer, nameOfPeriod, type Per, pers, type Period, periodOf, periodsBetween, type Span } from '../periods.ts'
-import { count, everywhere, type Ruled, rule, ruled, type Sentence, type When, wordingsAhead } from '../rule.ts'
+import { count, nationalDefault, type CitedVerdict, rule, ruled, type LocalizedText, type RuleContext, wordingsAhead } from '../rule.ts'
 
 export type DutyState = 'NOT_APPLICABLE' | 'UPCOMING' | 'DUE_SOON' | 'MET' | 'MET_LATE_ENTRY' | 'MISSED' | 'EXEMPT'
 
@@ -46,7 +46,7 @@ export interface OnRecord {
   lateEntry: boolean
 }
 
-export interface OwedDuty extends Ruled {
+export interface OwedDuty extends CitedVerdict {
   /** `2026-03`, `2026-Q1`, `2026`, or `-` for a standing duty. */
   period: string
   periodStart: string
@@ -80,7 +80,7 @@ export function kindFor(ruleId: string): GatheringKind | null {
 }
 
 /** What a rule of organisational life asks for, in a few words: 开展主题党日. @throws Error on a rule that asks for no meeting */
-export function activityOf(ruleId: string): Sentence {
+export function activityOf(ruleId: string): LocalizedText {
   const found = meetings.find((meeting) => meeting.ruleId === ruleId)
   if (found === undefined) throw new Error(`${ruleId} asks for no meeting`)
   return found.activity
@@ -92,7 +92,7 @@ export function recordsLookedAt(today: string): { from: string; until: string } 
 }
 
 /** First day of the oldest month that is kept. */
-const firstMonth = (today: string) => addMonths(periodOf('MONTH', today).start, -count('DUTY-PERIODS', 'monthsBack', everywhere))
+const firstMonth = (today: string) => addMonths(periodOf('MONTH', today).start, -count('DUTY-PERIODS', 'monthsBack', nationalDefault))
 
 /** All duties of one organisation, in the order of rules and periods. */
 export function dutiesOf(organisation: Circumstances, record: readonly OnRecord[], today: string): OwedDuty[] {
@@ -145,7 +145,7 @@ let made: { today: string; calendars: Map<Per, readonly Period[]> } = { today: '
 /** What must be there for a rule to apply, and what is said when it is not. */
 interface Condition {
   spans(organisation: Circumstances): readonly Span[]
-  absent: Sentence
+  absent: LocalizedText
   /** Each of them owes by itself (groups); otherwise all together owe once (one committee after another). */
   each: boolean
 }
@@ -228,12 +228,12 @@ function judged({ organisation, meeting, period, held, condition, today }: Case)
 }
 
 /** How many of these were there for long enough; together they are one unless each owes. */
-function owed(period: Period, when: When, spans: readonly Span[], each: boolean): number {
+function owed(period: Period, when: RuleContext, spans: readonly Span[], each: boolean): number {
   if (each) return spans.filter((span) => isThereLongEnough(period, when, [span])).length
   return isThereLongEnough(period, when, spans) ? 1 : 0
 }
 
-function isThereLongEnough(period: Period, when: When, spans: readonly Span[]): boolean {
+function isThereLongEnough(period: Period, when: RuleContext, spans: readonly Span[]): boolean {
   const always = spans.some(({ from, until }) => from <= period.start && (until === null || until >= period.end))
   if (always) return true
   const half: Fraction = fractionOf('DUTY-PRORATE', 'test', when)
@@ -247,7 +247,7 @@ function oneForEachGroup(segments: readonly OnRecord[], most: number): OnRecord[
 }
 
 interface Told {
-  when: When
+  when: RuleContext
   meeting: Meeting
   period: Period
   required: number
@@ -259,7 +259,7 @@ interface Told {
 }
 
 /** 2026年第一季度应召开支部党员大会1次，已1次. */
-function counting({ meeting, period, required, done, late, invalid, few }: Told): Sentence {
+function counting({ meeting, period, required, done, late, invalid, few }: Told): LocalizedText {
   const name = nameOfPeriod(period)
   const lateZh = late > 0 ? `（补录${late}次）` : ''
   const lateEn = late > 0 ? ` (${late} entered late)` : ''
@@ -273,13 +273,13 @@ function counting({ meeting, period, required, done, late, invalid, few }: Told)
   }
 }
 
-const join = (a: Sentence, b: Sentence): Sentence => ({ zh: `${a.zh}${b.zh}`, en: `${a.en}${b.en}` })
+const join = (a: LocalizedText, b: LocalizedText): LocalizedText => ({ zh: `${a.zh}${b.zh}`, en: `${a.en}${b.en}` })
 
 const met = (told: Told) => join(counting(told), { zh: '，已完成', en: ': done' })
 const exempt = (told: Told) => join(counting(told), { zh: '；上级已批准例外，本期不作要求', en: ': excepted by the superior' })
 
 /** Not yet: how many are missing, until when, and from which day it is urgent. */
-function stillOwed(told: Told): readonly [DutyState, Sentence] {
+function stillOwed(told: Told): readonly [DutyState, LocalizedText] {
   const { when, period, required, done, today } = told
   const missing = required - done
   if (today > recordBy(period, when)) return ['MISSED', join(counting(told), { zh: `，少${missing}次`, en: `: ${missing} missed` })]
@@ -295,15 +295,15 @@ function stillOwed(told: Told): readonly [DutyState, Sentence] {
 }
 
 /** Last day on which what was held in the period is recorded in time. */
-const recordBy = ({ end }: Period, when: When) => addDays(end, count('MEET-LATE-ENTRY', 'withinDays', when))
+const recordBy = ({ end }: Period, when: RuleContext) => addDays(end, count('MEET-LATE-ENTRY', 'withinDays', when))
 
-const dueSoonFrom = ({ per, end }: Period, when: When) => addDays(end, -count('DUTY-DUE-SOON', per, when))
+const dueSoonFrom = ({ per, end }: Period, when: RuleContext) => addDays(end, -count('DUTY-DUE-SOON', per, when))
 
-const gone: Sentence = { zh: '党支部没有到期末就撤销了', en: 'The branch ended before the time was up' }
-const beforeGoLive: Sentence = { zh: '期初平台尚未上线', en: 'The platform was not yet live at the start' }
-const notHereYet: Sentence = { zh: '党支部还没有开始在这里记录', en: 'The branch did not keep its records here yet' }
+const gone: LocalizedText = { zh: '党支部没有到期末就撤销了', en: 'The branch ended before the time was up' }
+const beforeGoLive: LocalizedText = { zh: '期初平台尚未上线', en: 'The platform was not yet live at the start' }
+const notHereYet: LocalizedText = { zh: '党支部还没有开始在这里记录', en: 'The branch did not keep its records here yet' }
 
-function notLongEnough({ meeting, period }: Told, absent: Sentence | undefined): Sentence {
+function notLongEnough({ meeting, period }: Told, absent: LocalizedText | undefined): LocalizedText {
   const name = nameOfPeriod(period)
   const because = absent ?? { zh: '党支部存在的时间不足一半', en: 'The branch existed for less than half of the time' }
   return {
@@ -323,7 +323,12 @@ function uncounted({ county }: Circumstances, meeting: Meeting, period: Period, 
 }
 
 /** One line instead of a line for each month, where what the rule speaks of was never there. */
-function neverApplied({ county, establishedOn }: Circumstances, { ruleId, activity }: Meeting, absent: Sentence, today: string): OwedDuty {
+function neverApplied(
+  { county, establishedOn }: Circumstances,
+  { ruleId, activity }: Meeting,
+  absent: LocalizedText,
+  today: string,
+): OwedDuty {
   return entry(ruleId, { on: today, at: county }, { id: '-', start: establishedOn, end: forever }, 'NOT_APPLICABLE', 0, [], {
     zh: `${absent.zh}，不要求${activity.zh}`,
     en: `${absent.en}: no ${activity.en} is required`,
@@ -332,12 +337,12 @@ function neverApplied({ county, establishedOn }: Circumstances, { ruleId, activi
 
 function entry(
   ruleId: string,
-  when: When,
+  when: RuleContext,
   { id, start, end }: Pick<Period, 'id' | 'start' | 'end'>,
   state: DutyState,
   required: number,
   counted: readonly OnRecord[],
-  said: Sentence,
+  said: LocalizedText,
 ): OwedDuty {
   return {
     period: id,

@@ -1,14 +1,14 @@
 /** What help would do for an organisation that did not manage something in time, seen from what it planned and held: only what can still be done. No judgement, no number. */
 import type { AboutPlan } from './dutiesSuggestion.ts'
 import { isGoing } from './phases.ts'
-import type { Sentence } from '../rule.ts'
+import type { LocalizedText } from '../rule.ts'
 
 /**
  * @param planned gatherings of the period that have the kind, whatever became of them
  * @param notValid one was held and confirmed, with too few people
  * @param running the period has not closed yet
  */
-export function helpFor(kind: string | null, planned: readonly AboutPlan[], notValid: boolean, running = false): Sentence {
+export function helpFor(kind: string | null, planned: readonly AboutPlan[], notValid: boolean, running = false): LocalizedText {
   if (kind === null) {
     return {
       zh: '派人指导，把该办的手续一起办了；确有困难的，可以报批延期或例外。',

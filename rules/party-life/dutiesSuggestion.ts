@@ -5,7 +5,7 @@
 import { addDays, shortDay } from '../dates.ts'
 import { isForSome } from './gatheringKinds.ts'
 import { isAhead, isOver } from './phases.ts'
-import type { Sentence } from '../rule.ts'
+import type { LocalizedText } from '../rule.ts'
 
 /** A gathering as far as this looks at it. */
 export interface AboutPlan {
@@ -62,7 +62,7 @@ export function suggestedDay(periodEnd: string, today: string): string {
 }
 
 /** The way in one sentence, as the reminder says it. */
-export function wayInWords(way: Way, activity: Sentence): Sentence {
+export function wayInWords(way: Way, activity: LocalizedText): LocalizedText {
   if (way.how === 'PLAN') {
     return {
       zh: `没有可以合开的活动，建议安排在${shortDay(way.day)}${activity.zh}。`,

@@ -2,7 +2,7 @@
 import { said } from '../cite.ts'
 import { addDays, addMonths } from '../dates.ts'
 import { type FloatState, isAway, isHosted } from './floatSteps.ts'
-import { count, type Ruled, type Sentence } from '../rule.ts'
+import { count, type CitedVerdict, type LocalizedText } from '../rule.ts'
 
 /** What is known of a registration when its clocks are read. Days in Asia/Shanghai, null where it has not happened. */
 export interface FloatFacts {
@@ -33,7 +33,7 @@ interface Kind {
   from: (facts: FloatFacts, today: string) => string | null
   /** The day it ends: by default so many months later as its rule says. */
   until?: (from: string, facts: FloatFacts) => string | null
-  says: (due: string, facts: FloatFacts, from: string) => Sentence
+  says: (due: string, facts: FloatFacts, from: string) => LocalizedText
 }
 
 const later = (one: string, other: string) => (one > other ? one : other)
@@ -127,7 +127,7 @@ const kinds = {
 export type FloatClockRule = keyof typeof kinds
 export const floatClockRules = Object.keys(kinds) as FloatClockRule[]
 
-export interface FloatClock extends Ruled {
+export interface FloatClock extends CitedVerdict {
   ruleId: FloatClockRule
   dueOn: string
   late: boolean

@@ -1,6 +1,6 @@
 /** What a floating member took part in, as the duties of the home branch count it. */
 import { said } from '../cite.ts'
-import type { Ruled, Sentence, When } from '../rule.ts'
+import type { CitedVerdict, LocalizedText, RuleContext } from '../rule.ts'
 
 /** A duty of the home branch in a period, as one of its members stands to it. */
 export interface OwnDuty {
@@ -25,12 +25,12 @@ export type Credit = 'MET_AT_HOME' | 'MET_AT_HOST' | 'EXCUSED' | 'OPEN' | 'NOT_Y
  * How a floating member stands to each duty: what was attended at the host is credited at home (FLOW-LIFE).
  * @param isOut are they away still? Whoever is back takes part at home
  */
-export function creditOf(duty: OwnDuty, parts: readonly TookPart[], today: string, isOut = true): Ruled & { credit: Credit } {
+export function creditOf(duty: OwnDuty, parts: readonly TookPart[], today: string, isOut = true): CitedVerdict & { credit: Credit } {
   const within = parts.filter(({ on, kinds }) => on >= duty.periodStart && on <= duty.periodEnd && kinds.includes(duty.kind))
   const at = (where: TookPart['where']) => within.find((part) => part.where === where && part.attendance === 'PRESENT')
   const home = at('HOME')
   const host = at('HOST')
-  const stands = (credit: Credit, sentence: Sentence) => ({
+  const stands = (credit: Credit, sentence: LocalizedText) => ({
     credit,
     ...said('FLOW-LIFE', { on: duty.periodStart, at: duty.county }, sentence),
   })
@@ -54,7 +54,7 @@ export function creditOf(duty: OwnDuty, parts: readonly TookPart[], today: strin
 }
 
 /** Two gatherings of the two branches at the same time: here one takes part, there one is excused. Votes are cast at home. */
-export function overlapSentence(home: { votes: boolean }, when: When): Ruled {
+export function overlapSentence(home: { votes: boolean }, when: RuleContext): CitedVerdict {
   return home.votes
     ? said('FLOW-PASS', when, {
         zh: `与流入地活动同时：这次家乡要表决或选举，表决权在家乡支部，优先参加家乡的（可线上）。`,

@@ -11,7 +11,7 @@
  * RETURNED       已返回    back home, the pass inspected and ended.
  * CLOSED         已办结    nothing is left to do; so also once the membership has been transferred.
  */
-import type { Sentence } from '../rule.ts'
+import type { LocalizedText } from '../rule.ts'
 
 export const floatStates = [
   'REGISTERED_OUT',
@@ -35,19 +35,19 @@ export type FloatField = 'branchId' | 'destination' | 'how' | 'note'
 /** Where a pass stands; null where none was issued. */
 export type PassState = 'ACTIVE' | 'SUSPENDED' | 'REVOKED' | 'EXPIRED' | 'CLOSED' | null
 
-export interface FloatStep extends Sentence {
+export interface FloatStep extends LocalizedText {
   from: readonly FloatState[]
   /** The state it leads to; without one the state stays. */
   to?: FloatState
   by: readonly FloatSide[]
   /** What is asked: the sentence said when it is missing, or `true` where it may be left out. */
-  asks?: Partial<Record<FloatField, Sentence | true>>
+  asks?: Partial<Record<FloatField, LocalizedText | true>>
   /** Days before the departure count too: always, as what is found out late, or from today on, as what is taken along. */
   before?: 'ALWAYS' | 'FROM_TODAY'
   /** Whoever registered the absence does not take it either. */
   notRegistrar?: true
   /** It depends on the pass too, and is refused with this sentence. */
-  needs?: Sentence & { pass: readonly PassState[] }
+  needs?: LocalizedText & { pass: readonly PassState[] }
   /** What becomes of the pass. */
   pass?: 'ACTIVE' | 'SUSPENDED' | 'REVOKED' | 'CLOSED'
   /** The host's part ends with it. */
@@ -71,7 +71,7 @@ const onPass = {
   asks: { note: { zh: '请写明原因，本人也看得到。', en: 'Say why; the member reads it too.' } },
   before: 'FROM_TODAY',
 } as const satisfies Partial<FloatStep>
-const ended: Sentence = { zh: '这张证已经收回或办结，请发一张新的。', en: 'This pass has ended; issue a new one.' }
+const ended: LocalizedText = { zh: '这张证已经收回或办结，请发一张新的。', en: 'This pass has ended; issue a new one.' }
 
 const steps = {
   // Where there is a pass it is renewed, and the old one ends.
@@ -190,7 +190,7 @@ export const floatActions = Object.keys(steps) as [FloatAction, ...FloatAction[]
 /** A step that members cannot take for themselves takes another person: nobody takes it on their own absence, whatever post they hold. */
 export const isAnothers = (action: FloatAction): boolean => !floatSteps[action].by.includes('MEMBER')
 
-export const floatStateWords: Record<FloatState, Sentence> = {
+export const floatStateWords: Record<FloatState, LocalizedText> = {
   REGISTERED_OUT: { zh: '已登记外出', en: 'registered' },
   PASS_ISSUED: { zh: '已发证，待报到', en: 'pass issued, to report in' },
   REPORTED_IN: { zh: '已报到', en: 'reported in' },

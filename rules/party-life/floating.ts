@@ -4,7 +4,7 @@
  */
 import { said } from '../cite.ts'
 import { addMonths, addDays } from '../dates.ts'
-import { count, type Ruled, type When } from '../rule.ts'
+import { count, type CitedVerdict, type RuleContext } from '../rule.ts'
 
 export interface Departure {
   outOn: string
@@ -17,7 +17,7 @@ export interface Departure {
 export function departureAdvice(
   { outOn, expectedBackOn, fixed }: Departure,
   at: string,
-): Ruled & { advice: 'CERTIFICATE' | 'TRANSFER' | 'PASS' } {
+): CitedVerdict & { advice: 'CERTIFICATE' | 'TRANSFER' | 'PASS' } {
   const when = { on: outOn, at }
   const under = count('FLOW-CERTIFICATE', 'underMonths', when)
   if (expectedBackOn !== null && expectedBackOn < addMonths(outOn, under)) {
@@ -52,7 +52,7 @@ export const passValidUntil = (issuedOn: string, at: string): string =>
   addDays(addMonths(issuedOn, count('FLOW-PASS-VALID', 'months', { on: issuedOn, at })), -1)
 
 /** 成批外出: so many full members who go to the same place make a (temporary) branch or a group. Source: FLOW-GROUP. */
-export function groupDeparture(people: number, when: When): Ruled | undefined {
+export function groupDeparture(people: number, when: RuleContext): CitedVerdict | undefined {
   const min = count('FLOW-GROUP', 'min', when)
   if (people < min) return undefined
   return said('FLOW-GROUP', when, {
@@ -70,14 +70,14 @@ export const lookingFor = [
 ] as const
 
 /** How many of them are tried at least. Source: FLOW-LOOK. */
-export const waysToLook = (when: When): number => Math.min(count('FLOW-LOOK', 'waysAtLeast', when), lookingFor.length)
+export const waysToLook = (when: RuleContext): number => Math.min(count('FLOW-LOOK', 'waysAtLeast', when), lookingFor.length)
 
 /** Which of the ways are still to be tried. */
 export const stillToTry = (tried: readonly string[]): (typeof lookingFor)[number][] =>
   lookingFor.filter(({ kind }) => !tried.includes(kind))
 
 /** The days of 集中返乡 around the Spring Festival of a year. @param springFestival its first day @returns first and last day */
-export const homeSeason = (springFestival: string, when: When): { from: string; until: string } => ({
+export const homeSeason = (springFestival: string, when: RuleContext): { from: string; until: string } => ({
   from: addDays(springFestival, -count('FLOW-HOME-SEASON', 'daysBefore', when)),
   until: addDays(springFestival, count('FLOW-HOME-SEASON', 'daysAfter', when)),
 })

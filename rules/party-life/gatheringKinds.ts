@@ -3,9 +3,9 @@
  * on its agenda. A new kind is one entry here, and the compiler asks for each part of it.
  */
 import type { QuorumRule } from './quorum.ts'
-import type { Sentence } from '../rule.ts'
+import type { LocalizedText } from '../rule.ts'
 
-interface Kind extends Sentence {
+interface Kind extends LocalizedText {
   /** Branches, committees above branches, or both. */
   heldBy: readonly ('BRANCH' | 'COMMITTEE')[]
   /** Who is expected. `ANY`: whoever the gathering is for; it goes together with each of the others, and these not with one another. */
@@ -13,9 +13,9 @@ interface Kind extends Sentence {
   /** The rule that says how many must come to a branch; null where none does, and it counts when somebody came. */
   quorum: QuorumRule | null
   /** The rule that asks a branch for it, and what it asks in a few words; null where none does. */
-  duty: { ruleId: string; activity: Sentence } | null
+  duty: { ruleId: string; activity: LocalizedText } | null
   /** A beginning that the secretary changes. */
-  agenda: readonly Sentence[]
+  agenda: readonly LocalizedText[]
 }
 
 export const gatheringKinds = {

@@ -4,7 +4,7 @@
  */
 import { fractionOf, inSigns, inWords, leastOf } from '../arithmetic.ts'
 import { said as withSource } from '../cite.ts'
-import { count, everywhere, type Ruled, type Sentence, type When, wording } from '../rule.ts'
+import { count, nationalDefault, type CitedVerdict, type LocalizedText, type RuleContext, wording } from '../rule.ts'
 
 export interface Attendance {
   /** 应到会有表决权, or the members of a committee. */
@@ -13,7 +13,7 @@ export interface Attendance {
   present: number
 }
 
-export interface Quorum extends Ruled, Attendance {
+export interface Quorum extends CitedVerdict, Attendance {
   met: boolean
   /** The fewest who make it valid. */
   need: number
@@ -23,13 +23,13 @@ export interface Quorum extends Ruled, Attendance {
 
 /** Who is counted, and what cannot happen without them. */
 interface Words {
-  who: Sentence
-  without: Sentence
+  who: LocalizedText
+  without: LocalizedText
 }
 
-const voters: Sentence = { zh: '应到会有表决权的党员', en: 'members with a vote' }
+const voters: LocalizedText = { zh: '应到会有表决权的党员', en: 'members with a vote' }
 
-const committee: Sentence = { zh: '应到会的委员', en: 'members of the committee' }
+const committee: LocalizedText = { zh: '应到会的委员', en: 'members of the committee' }
 
 /** 半数以上 of those with a vote, or of the committee. */
 const meetings = {
@@ -40,37 +40,37 @@ const meetings = {
 /** Rules that say how many must come to a kind of meeting. */
 export type QuorumRule = keyof typeof meetings
 
-export const quorumBy = (ruleId: QuorumRule, counted: Attendance, when: When): Quorum =>
+export const quorumBy = (ruleId: QuorumRule, counted: Attendance, when: RuleContext): Quorum =>
   quorum(counted, when, ruleId, 'present', meetings[ruleId])
 
 /** 支部党员大会. */
-export const meetingQuorum = (counted: Attendance, when: When): Quorum => quorumBy('MEET-GENERAL-Q', counted, when)
+export const meetingQuorum = (counted: Attendance, when: RuleContext): Quorum => quorumBy('MEET-GENERAL-Q', counted, when)
 
 /** 支部委员会会议. */
-export const committeeQuorum = (counted: Attendance, when: When): Quorum => quorumBy('MEET-COMMITTEE-Q', counted, when)
+export const committeeQuorum = (counted: Attendance, when: RuleContext): Quorum => quorumBy('MEET-COMMITTEE-Q', counted, when)
 
 /** Deciding on cadres: two thirds of the committee. */
-export const cadreQuorum = (counted: Attendance, when: When): Quorum =>
+export const cadreQuorum = (counted: Attendance, when: RuleContext): Quorum =>
   quorum(counted, when, 'CADRE-QUORUM', 'present', {
     who: committee,
     without: { zh: '不能讨论决定干部任免', en: 'nothing can be decided on cadres' },
   })
 
 /** A meeting on admission or 转正: stricter, 超过半数. */
-export const admissionQuorum = (counted: Attendance, when: When): Quorum =>
+export const admissionQuorum = (counted: Attendance, when: RuleContext): Quorum =>
   quorum(counted, when, 'DEV-15A', 'present', {
     who: voters,
     without: { zh: '会议无效，不能讨论接收和转正', en: 'the meeting is not valid and cannot decide on admissions' },
   })
 
 /** An election: 五分之四以上, in the room and in person (ELEC-NO-PROXY). */
-export const electionQuorum = (counted: Attendance, when: When): Quorum =>
+export const electionQuorum = (counted: Attendance, when: RuleContext): Quorum =>
   quorum(counted, when, 'ELEC-QUORUM', 'test', {
     who: { zh: '应到会有选举权的党员', en: 'electors' },
     without: { zh: '不能进行选举', en: 'no election can be held' },
   })
 
-function quorum({ eligible, present }: Attendance, when: When, ruleId: string, test: string, { who, without }: Words): Quorum {
+function quorum({ eligible, present }: Attendance, when: RuleContext, ruleId: string, test: string, { who, without }: Words): Quorum {
   const fraction = fractionOf(ruleId, test, when)
   const need = leastOf(eligible, fraction)
   const met = eligible > 0 && present >= need
@@ -93,10 +93,10 @@ function quorum({ eligible, present }: Attendance, when: When, ruleId: string, t
 
 /** Did fewer come than one would expect? Said where no rule asks for a number, as advice (RECORD-CHECK). */
 export const isFew = ({ eligible, present }: Attendance): boolean =>
-  present * 100 < eligible * count('RECORD-CHECK', 'fewPercent', everywhere)
+  present * 100 < eligible * count('RECORD-CHECK', 'fewPercent', nationalDefault)
 
 /** Theme days, lectures and group meetings: no rule states how many must come, and the sentence says so instead of calling it valid. */
-export function withoutQuorum(counted: Attendance): Sentence {
+export function withoutQuorum(counted: Attendance): LocalizedText {
   const { eligible: expected, present } = counted
   if (present === 0) {
     return { zh: `应到 ${expected} 人，实到 0 人：没有人到会，不能计入。`, en: `None of ${expected} expected came, so it does not count.` }
@@ -123,7 +123,7 @@ export function readVerdict({ valid, ruleId, ...counted }: Judged): 'VALID' | 'N
   return !valid ? 'NOBODY' : isFew(counted) ? 'FEW' : 'NO_MINIMUM'
 }
 
-export interface Vote extends Ruled {
+export interface Vote extends CitedVerdict {
   met: boolean
   need: number
   missing: number
@@ -143,7 +143,7 @@ const passing = {
  */
 export function resolution(
   { eligible, agree, kind = 'ORDINARY' }: { eligible: number; agree: number; kind?: keyof typeof passing },
-  when: When,
+  when: RuleContext,
 ): Vote {
   const [ruleId, who] = passing[kind]
   return vote(agree, eligible, when, ruleId, 'pass', who, {
@@ -153,7 +153,7 @@ export function resolution(
 }
 
 /** Elected by more than half of the base: those expected, or those present where the province has set ELEC-WINNER so. */
-export function electionWinner({ eligible, present, agree }: Attendance & { agree: number }, when: When): Vote {
+export function electionWinner({ eligible, present, agree }: Attendance & { agree: number }, when: RuleContext): Vote {
   const byPresent = wording('ELEC-WINNER', 'winnerBase', when) === 'PRESENT'
   const who = byPresent ? { zh: '实到会有选举权的党员', en: 'electors present' } : { zh: '应到会有选举权的党员', en: 'electors' }
   return vote(agree, byPresent ? present : eligible, when, 'ELEC-WINNER', 'test', who, {
@@ -165,11 +165,11 @@ export function electionWinner({ eligible, present, agree }: Attendance & { agre
 function vote(
   agree: number,
   base: number,
-  when: When,
+  when: RuleContext,
   ruleId: string,
   test: string,
-  who: Sentence,
-  said: { met: Sentence; unmet: Sentence },
+  who: LocalizedText,
+  said: { met: LocalizedText; unmet: LocalizedText },
 ): Vote {
   const fraction = fractionOf(ruleId, test, when)
   const need = leastOf(base, fraction)

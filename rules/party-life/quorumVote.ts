@@ -1,7 +1,7 @@
 /** A vote as it is taken in the room: does the count add up, and what does the rule of its kind say of it? Asked while the numbers are typed. */
 import { cite, said } from '../cite.ts'
 import { admissionQuorum, cadreQuorum, committeeQuorum, electionQuorum, electionWinner, meetingQuorum, resolution } from './quorum.ts'
-import type { Ruled, Sentence, When } from '../rule.ts'
+import type { CitedVerdict, LocalizedText, RuleContext } from '../rule.ts'
 
 /** Heads of a roster: who is expected, who came, and the same among those with a vote. */
 export interface Heads {
@@ -45,14 +45,14 @@ export interface Cast {
   papers: Papers | null
 }
 
-export interface Judged extends Ruled {
+export interface Judged extends CitedVerdict {
   eligible: number
   present: number
   passed: boolean
 }
 
 /** Who decides, on which day and in which county. */
-export interface Deciders extends When {
+export interface Deciders extends RuleContext {
   /** The members of a branch, its committee (支委会), or a committee above branches (党委会). */
   who: 'MEMBERS' | 'BRANCH_COMMITTEE' | 'COMMITTEE'
 }
@@ -78,7 +78,7 @@ const ordinary = {
 } as const
 const special = { ADMISSION: [admissionQuorum, 'ADMISSION'], CADRE: [cadreQuorum, 'CADRE'] } as const
 
-type Test = Ruled & { met: boolean }
+type Test = CitedVerdict & { met: boolean }
 
 /** Without enough people there is nothing to pass: then the quorum is what is said. */
 function judged(eligible: number, present: number, quorum: Test | undefined, passing: Test): Judged {
@@ -89,7 +89,7 @@ function judged(eligible: number, present: number, quorum: Test | undefined, pas
 /** What does not add up, at which number; undefined when all does. */
 export interface Amiss {
   field: 'agree' | 'writtenOpinions' | 'papers'
-  sentence: Sentence
+  sentence: LocalizedText
 }
 
 /** More votes than people, opinions of people who were there, papers that came from nowhere. */
@@ -157,7 +157,7 @@ function papersAmiss({ ballot, papers }: Cast, votes: number, present: number): 
 }
 
 /** How the papers of a secret ballot went, with the rule that makes it a valid one. */
-export function papersSentence({ given, returned, invalid }: Papers, when: When): Ruled {
+export function papersSentence({ given, returned, invalid }: Papers, when: RuleContext): CitedVerdict {
   return said('ELEC-BALLOT-VALID', when, {
     zh: `发出${given}张，收回${returned}张，其中废票${invalid}张：收回不多于发出，投票有效`,
     en: `${given} papers given, ${returned} returned, ${invalid} of them void: not more than given, the vote is valid`,

@@ -2,9 +2,9 @@
 import { fractionOf, inSigns } from '../arithmetic.ts'
 import { cite, said } from '../cite.ts'
 import { addYears } from '../dates.ts'
-import { count, everywhere, rule, type Ruled, ruled, type Sentence, type When } from '../rule.ts'
+import { count, nationalDefault, rule, type CitedVerdict, ruled, type LocalizedText, type RuleContext } from '../rule.ts'
 
-export interface Quota extends Ruled {
+export interface Quota extends CitedVerdict {
   /** Within the share the rule gives. */
   met: boolean
   /** The most who may be 优秀. */
@@ -12,7 +12,7 @@ export interface Quota extends Ruled {
 }
 
 /** “优秀” generally for at most a third of the members of the branch. Source: LIFE-REVIEW. @param members everybody reviewed, on probation too */
-export function excellentQuota(members: number, excellent: number, when: When): Quota {
+export function excellentQuota(members: number, excellent: number, when: RuleContext): Quota {
   const fraction = fractionOf('LIFE-REVIEW', 'excellent', when)
   const product = members * fraction.per
   const most = (product - (product % fraction.share)) / fraction.share
@@ -30,31 +30,31 @@ export function excellentQuota(members: number, excellent: number, when: When): 
 }
 
 /** A grade is an opinion, never a decision about 党籍: that has a procedure of its own. Source: MEM-DISPOSAL. */
-export function gradeIsNoDecision(): Ruled {
+export function gradeIsNoDecision(): CitedVerdict {
   const source = cite('MEM-DISPOSAL')
-  return ruled('MEM-DISPOSAL', everywhere, {
+  return ruled('MEM-DISPOSAL', nationalDefault, {
     zh: `评定等次是组织的评议意见，不是对党籍的处理。评为不合格的，要不要处置、怎样处置，另按${source.zh}办理。`,
     en: `A grade is the organisation's opinion, not a decision about membership. Whether and how anybody is dealt with follows a procedure of its own: ${source.en}.`,
   })
 }
 
 /** What comes before the meeting, in the order of the rule. Source: LIFE-ORG-MEETING. */
-export function preparationSteps(when: When): string[] {
+export function preparationSteps(when: RuleContext): string[] {
   const steps = rule('LIFE-ORG-MEETING', when).params['prepare']
   return Array.isArray(steps) ? steps.filter((step): step is string => typeof step === 'string') : []
 }
 
 /** Fewer ballots from phones than this are not counted, since the sum would tell who wrote what. Source: LIFE-BALLOT. */
-export const ballotsToCount = (): number => count('LIFE-BALLOT', 'countFrom', everywhere)
+export const ballotsToCount = (): number => count('LIFE-BALLOT', 'countFrom', nationalDefault)
 /** Fewer votes than this are not shown to the person they are about. Source: LIFE-BALLOT. */
-export const votesToShow = (): number => count('LIFE-BALLOT', 'showFrom', everywhere)
+export const votesToShow = (): number => count('LIFE-BALLOT', 'showFrom', nationalDefault)
 
 interface Named {
   memberId: string
   name: string
 }
 
-export interface TalkAsked extends Ruled {
+export interface TalkAsked extends CitedVerdict {
   between: 'COMMITTEE' | 'COMMITTEE_MEMBER' | 'MEMBERS'
   met: boolean
 }
@@ -68,7 +68,7 @@ export function talksAsked(
   members: readonly Named[],
   committee: ReadonlySet<string>,
   talks: readonly (readonly [string, string])[],
-  when: When,
+  when: RuleContext,
 ): TalkAsked[] {
   const least = count('LIFE-TALK', 'min', when)
   const held = new Map<string, number>()
@@ -95,7 +95,7 @@ export function talksAsked(
 
 const keyOf = (a: string, b: string) => (a < b ? `${a} ${b}` : `${b} ${a}`)
 
-function asked(between: TalkAsked['between'], when: When, who: Sentence, missing: readonly string[]): TalkAsked {
+function asked(between: TalkAsked['between'], when: RuleContext, who: LocalizedText, missing: readonly string[]): TalkAsked {
   const least = count('LIFE-TALK', 'min', when)
   const met = missing.length === 0
   return {

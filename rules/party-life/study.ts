@@ -4,7 +4,7 @@
  */
 import { said } from '../cite.ts'
 import { daysFrom } from '../dates.ts'
-import { count, type Ruled, type Sentence, type When } from '../rule.ts'
+import { count, type CitedVerdict, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** Study at one confirmed gathering. */
 export interface Learned {
@@ -13,7 +13,7 @@ export interface Learned {
   training: boolean
 }
 
-export interface Learning extends Ruled {
+export interface Learning extends CitedVerdict {
   /** 学时 in tenths, rounded down: 187 is 18.7. */
   tenths: number
   requiredTenths: number
@@ -50,7 +50,8 @@ export function minutesInYear({ firstDay, lastDay, hours }: Attended, year: stri
 }
 
 /** 学时 in tenths, rounded down. Source: EDU-HOUR-LENGTH */
-export const tenthsOf = (minutes: number, when: When): number => Math.trunc((minutes * 10) / count('EDU-HOUR-LENGTH', 'minutes', when))
+export const tenthsOf = (minutes: number, when: RuleContext): number =>
+  Math.trunc((minutes * 10) / count('EDU-HOUR-LENGTH', 'minutes', when))
 
 /** 187 → 18.7, 320 → 32. */
 export const inHours = (tenths: number): string => (tenths % 10 === 0 ? `${tenths / 10}` : (tenths / 10).toFixed(1))
@@ -86,7 +87,7 @@ interface Told {
   over: boolean
 }
 
-function sentence({ year, leads, tenths, requiredTenths, missingTenths, trainingsMissing, over }: Told): Sentence {
+function sentence({ year, leads, tenths, requiredTenths, missingTenths, trainingsMissing, over }: Told): LocalizedText {
   const whom = leads ? { zh: '书记和班子成员', en: 'secretaries and committee members' } : { zh: '党员', en: 'members' }
   const head = {
     zh: `${year}年集体学习和集中培训共记${inHours(tenths)}学时；${whom.zh}每年一般不少于${inHours(requiredTenths)}学时`,

@@ -4,7 +4,7 @@ import { kindOf } from './gatheringKinds.ts'
 import { isGoing } from './phases.ts'
 import { quorumBy, readVerdict, withoutQuorum } from './quorum.ts'
 import type { Deciders, Heads } from './quorumVote.ts'
-import type { When } from '../rule.ts'
+import type { RuleContext } from '../rule.ts'
 
 /** Do these segments make it a meeting of the committee, which decides by its own members? */
 export const isOfCommittee = (segments: readonly { kind: string }[]): boolean =>
@@ -18,7 +18,10 @@ interface Held {
 }
 
 /** By which wording a gathering is judged: that of the day it was held, or is planned for, in its county. */
-export const whenHeld = ({ county, heldOn, plannedStart }: Held): When => ({ on: heldOn ?? dayOf(new Date(plannedStart)), at: county })
+export const whenHeld = ({ county, heldOn, plannedStart }: Held): RuleContext => ({
+  on: heldOn ?? dayOf(new Date(plannedStart)),
+  at: county,
+})
 
 interface Meeting extends Held {
   segments: readonly { kind: string }[]

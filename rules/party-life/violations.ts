@@ -5,20 +5,21 @@
 import { addDays, dayOf } from '../dates.ts'
 import { isForSome, kindOf } from './gatheringKinds.ts'
 import { type Cast, headsOf, votesAmiss } from './quorumVote.ts'
-import { count, type Sentence, type When } from '../rule.ts'
+import { count, type LocalizedText, type RuleContext } from '../rule.ts'
 
-export interface Misfit {
+export interface Violation {
   /** The code of the refusal. */
   code: string
   /** The field of the body it is said at. */
   field: string
-  sentence: Sentence
+  sentence: LocalizedText
 }
 
-const misfit = (code: string, field: string, zh: string, en: string): Misfit => ({ code, field, sentence: { zh, en } })
+const misfit = (code: string, field: string, zh: string, en: string): Violation => ({ code, field, sentence: { zh, en } })
 
 /** Is a record written today one that is entered late? Source: MEET-LATE-ENTRY. @param held the day and the county it was held in */
-export const isLateEntry = (held: When, today: string): boolean => today > addDays(held.on, count('MEET-LATE-ENTRY', 'withinDays', held))
+export const isLateEntry = (held: RuleContext, today: string): boolean =>
+  today > addDays(held.on, count('MEET-LATE-ENTRY', 'withinDays', held))
 
 const longestMilliseconds = 86_400_000
 
@@ -30,7 +31,7 @@ interface Held {
 }
 
 /** When it was held. */
-export function timesAmiss({ actualStart, actualEnd }: Pick<Held, 'actualStart' | 'actualEnd'>, now: Date): Misfit | undefined {
+export function timesAmiss({ actualStart, actualEnd }: Pick<Held, 'actualStart' | 'actualEnd'>, now: Date): Violation | undefined {
   const [from, until] = [Date.parse(actualStart), Date.parse(actualEnd)]
   if (Number.isNaN(from)) return misfit('INVALID', 'actualStart', '请填写哪天几点开始。', 'Say when it began.')
   if (Number.isNaN(until)) return misfit('INVALID', 'actualEnd', '请填写几点结束。', 'Say when it ended.')
@@ -45,7 +46,7 @@ export function timesAmiss({ actualStart, actualEnd }: Pick<Held, 'actualStart' 
 }
 
 /** When it was held, who hosted, and why it is entered late. @param at the county it was held in */
-export function heldAmiss({ actualStart, actualEnd, hostId, lateReason }: Held, now: Date, at: string): Misfit | undefined {
+export function heldAmiss({ actualStart, actualEnd, hostId, lateReason }: Held, now: Date, at: string): Violation | undefined {
   const amiss = timesAmiss({ actualStart, actualEnd }, now)
   if (amiss !== undefined) return amiss
   if (hostId === '') return misfit('INVALID', 'hostId', '请选择主持人。', 'Choose who hosted.')
@@ -63,7 +64,7 @@ interface Recorded {
 type Roster = readonly { memberId: string; state: string; expected: boolean; hasVote: boolean }[]
 
 /** Who hosted, who spoke and how many voted, against the roll. */
-export function rollAmiss({ hostId, speeches, resolutions }: Recorded, roster: Roster): Misfit | undefined {
+export function rollAmiss({ hostId, speeches, resolutions }: Recorded, roster: Roster): Violation | undefined {
   const known = new Set(roster.map(({ memberId }) => memberId))
   if (!known.has(hostId)) return misfit('NOT_ON_ROSTER', 'hostId', '主持人应在名单上。', 'The host must be on the roster.')
   const stranger = speeches.findIndex(({ memberId }) => !known.has(memberId))
@@ -87,7 +88,7 @@ interface Planned {
 }
 
 /** No kind or no name, kinds that cannot be one gathering, a group meeting of no group, and an end before the start. */
-export function planAmiss({ title, segments, groupId, plannedStart, plannedEnd }: Planned): Misfit | undefined {
+export function planAmiss({ title, segments, groupId, plannedStart, plannedEnd }: Planned): Violation | undefined {
   const kinds = segments.map(({ kind }) => kind)
   if (kinds.length === 0) return misfit('INVALID', 'segments', '至少选一种活动。', 'Choose at least one kind.')
   if (title.trim() === '') return misfit('INVALID', 'title', '请写上名称。', 'Give it a name.')
@@ -108,7 +109,7 @@ export function planAmiss({ title, segments, groupId, plannedStart, plannedEnd }
 }
 
 /** An end before the start. */
-export function endAmiss({ plannedStart, plannedEnd }: Pick<Planned, 'plannedStart' | 'plannedEnd'>): Misfit | undefined {
+export function endAmiss({ plannedStart, plannedEnd }: Pick<Planned, 'plannedStart' | 'plannedEnd'>): Violation | undefined {
   if (plannedEnd === null || Date.parse(plannedEnd) > Date.parse(plannedStart)) return undefined
   return misfit('INVALID', 'plannedEnd', '结束时间应晚于开始时间。', 'The end must be after the start.')
 }
@@ -120,11 +121,11 @@ export function departureAmiss({
 }: {
   outOn: string
   expectedBackOn?: string | null | undefined
-}): Misfit | undefined {
+}): Violation | undefined {
   if (expectedBackOn === null || expectedBackOn >= outOn) return undefined
   return misfit('DATES_DISAGREE', 'expectedBackOn', '预计返回不能早于外出日期。', 'One cannot be back before having left.')
 }
 
 /** A visit is noted after it was made. @param on YYYY-MM-DD, as `today` */
-export const visitAmiss = ({ on }: { on: string }, today: string): Misfit | undefined =>
+export const visitAmiss = ({ on }: { on: string }, today: string): Violation | undefined =>
   on > today ? misfit('INVALID', 'on', '去过之后再记。', 'Note it when you have been there.') : undefined

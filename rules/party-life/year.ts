@@ -7,7 +7,7 @@ import { addMonths, endOfMonth } from '../dates.ts'
 import type { GatheringKind } from './gatheringKinds.ts'
 import { periodsBetween, pers } from '../periods.ts'
 import { isSettled } from './phases.ts'
-import { everywhere, rule, type Sentence, wording } from '../rule.ts'
+import { nationalDefault, rule, type LocalizedText, wording } from '../rule.ts'
 
 /** Which day of each month. */
 export type SeriesDay =
@@ -65,7 +65,7 @@ const tens = ['初', '十', '廿', '三']
 const digits = '十一二三四五六七八九'
 
 /** 每月第2个星期六. */
-export function seriesDayInWords(on: SeriesDay): Sentence {
+export function seriesDayInWords(on: SeriesDay): LocalizedText {
   switch (on.by) {
     case 'DATE':
       return { zh: `每月${on.day}日`, en: `on day ${on.day} of the month` }
@@ -99,7 +99,7 @@ export function habitsOf(series: readonly Series[], held: readonly KnownGatherin
     const rows = of.filter(({ state }) => state !== 'CANCELLED')
     if (rows.length === 0 || fixed.some((habit) => habit.people === people)) return []
     const date = median(rows.map(({ plannedStart }) => Number(dayIn(plannedStart).slice(8))))
-    const start = mostFrequent(rows.map((row) => sittingOf(row).start)) ?? wording('PLAN-DAY', 'start', everywhere)
+    const start = mostFrequent(rows.map((row) => sittingOf(row).start)) ?? wording('PLAN-DAY', 'start', nationalDefault)
     const place = mostFrequent(rows.map((row) => row.place ?? '')) ?? ''
     const mode = mostFrequent(rows.map((row) => row.mode ?? 'ONSITE')) ?? 'ONSITE'
     // Only the day of all is a habit worth keeping; the others rather join them.

@@ -89,13 +89,13 @@ try {
   const wanted = read()
   await withInstallation(async ({ config, url, pool, hasNewKeys }) => {
     if (hasNewKeys) console.log(`已生成密钥文件，请单独备份 / key file created; back it up separately: ${config.keyFile}`)
-    const house = await openYigongli(config, url)
+    const app = await openYigongli(config, url)
     try {
-      const administrators = await transact(pool, (ctx) => prepare(ctx, house.services, wanted))
+      const administrators = await transact(pool, (ctx) => prepare(ctx, app.services, wanted))
       console.log(
         `${wanted.name}是${wanted.short}的安全管理员，登录后可授予其他岗位 / is its security administrator and grants the other posts`,
       )
-      if (config.zone === 'intranet') console.log(await handOutPassword(house, wanted.phone))
+      if (config.zone === 'intranet') console.log(await handOutPassword(app, wanted.phone))
       else if (config.smsUrl === undefined)
         console.log(`未配置短信的，请生成登录密码 / without SMS, create a password: npm run password -- ${wanted.phone}`)
       if (administrators < 2) {
@@ -104,7 +104,7 @@ try {
         )
       }
     } finally {
-      await house.close()
+      await app.close()
     }
   })
 } catch (error) {

@@ -17,9 +17,9 @@ import {
 } from '#platform'
 import { assertKeysMatch } from '../checkKeys.ts'
 import { isDemo } from '../demo.ts'
-import { partsOf } from '../zoneModules.ts'
+import { loadZone } from '../zoneModules.ts'
 import { useDatabase } from '../postgres.ts'
-import { mustBeOfZone } from '../zone.ts'
+import { assertZone } from '../zone.ts'
 
 /** This file marks a data folder that `npm run reset` must not remove. */
 export const productionMarker = (dataDir: string): string => join(dataDir, 'PRODUCTION.txt')
@@ -58,8 +58,8 @@ export async function withInstallation(work: (installation: Installation) => Pro
   const database = await useDatabase(config)
   const pool = openPool(database.url, 'owner', 1)
   try {
-    await mustBeOfZone(database.url, config.zone)
-    await migrate(database.url, migrationFolders((await partsOf(config.zone)).modules))
+    await assertZone(database.url, config.zone)
+    await migrate(database.url, migrationFolders((await loadZone(config.zone)).modules))
     await isDemo(database.url, config)
     const hasNewKeys = await ensureKeyFile(database.url, pool, config)
     mkdirSync(config.dataDir, { recursive: true })

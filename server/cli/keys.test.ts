@@ -8,20 +8,31 @@ import { requestCode, signIn } from '#contract/portal/identity'
 import { grantPost } from '#contract/portal/posts'
 import { findMember, revealIdentity } from '#contract/directory/members'
 import { getPassTrust } from '#contract/party-life/passes'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { openTrust } from '#pass'
-import { doPortion, keyFileOf, type KeyFile, listOld, newKey, platformTables, purposes, readKeys, sql, writeKeys } from '#platform'
+import {
+  runJobBatch,
+  keyFileOf,
+  type KeyFile,
+  listRowsWithOldKeys,
+  newKey,
+  platformTables,
+  purposes,
+  readKeys,
+  sql,
+  writeKeys,
+} from '#platform'
 import { modules } from '../modules.ts'
-import { agreed } from '../test/approvals.ts'
+import { withApproval } from '../test/approvals.ts'
 import { registerMembers } from '../test/membership.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 beforeAll(async () => {
-  home = await openTestHouse()
-  secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+  testApp = await createTestApp()
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
 })
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 const tables = [...platformTables, ...modules.flatMap((module) => module.tables)]
 
@@ -30,46 +41,48 @@ const each = (keys: KeyFile, to: (held: Record<string, string>) => Record<string
 
 /** Changes the key file and waits until the running house has read it. */
 async function change(to: (keys: KeyFile) => KeyFile): Promise<void> {
-  const path = keyFileOf(undefined, home.dataDir)
-  const keys = to(readKeys(undefined, home.dataDir))
+  const path = keyFileOf(undefined, testApp.dataDir)
+  const keys = to(readKeys(undefined, testApp.dataDir))
   writeKeys(path, keys)
   const wanted = Object.keys(keys.certifier).length
-  await expect.poll(() => home.house.services.secrets.certifiers.length).toBe(wanted)
+  await expect.poll(() => testApp.app.services.secrets.certifiers.length).toBe(wanted)
 }
 
 /** What the running platform does by itself every few minutes. */
 async function renew(): Promise<void> {
-  const job = home.house.jobs.find(({ name }) => name === 'platform.rekey')
+  const job = testApp.app.jobs.find(({ name }) => name === 'platform.rekey')
   if (job === undefined) throw new Error('no such job')
-  while ((await doPortion(home.house.jobsPool, job)) === 'again');
+  while ((await runJobBatch(testApp.app.jobsPool, job)) === 'again');
 }
 
 const changesOnRecord = async (): Promise<number> =>
-  (await home.inside((ctx) => ctx.query(sql`select from platform.audit where operation = 'platform.keysChanged'`))).length
+  (await testApp.inside((ctx) => ctx.query(sql`select from platform.audit where operation = 'platform.keysChanged'`))).length
 
 test('each purpose gets a new key, everything is sealed anew, and the old ones are dropped', async () => {
-  const [memberId = ''] = await home.addMembers('甲村党支部', 3)
-  const organisationId = home.node('甲村党支部').id
+  const [memberId = ''] = await testApp.addMembers('甲村党支部', 3)
+  const organisationId = testApp.node('甲村党支部').id
   const params = { organisationId, memberId }
   const { identityNumber } = await secretary.call(revealIdentity, { params, purpose: '核对' })
   const phone = '19812340001'
-  const guard = await home.signIn('SECURITY_ADMIN', '省委')
+  const guard = await testApp.signIn('SECURITY_ADMIN', '省委')
   const body = { phone, name: '李阿普', role: 'RECORDER' as const, from: '2026-01-01', until: null }
   const post = { params: { organisationId, postId: randomUUID() }, body }
-  await agreed(await home.signIn('ORG_DEPARTMENT', '省委'), () => guard.call(grantPost, post))
-  const roots = async () => (await openTrust(new Uint8Array((await home.stranger.ask(getPassTrust)).body as Buffer))).roots.length
+  await withApproval(await testApp.signIn('ORG_DEPARTMENT', '省委'), () => guard.call(grantPost, post))
+  const roots = async () => (await openTrust(new Uint8Array((await testApp.stranger.ask(getPassTrust)).body as Buffer))).roots.length
 
   /** What people do all day. */
   const works = async (when: string) => {
-    await home.stranger.call(requestCode, { body: { phone } })
-    const code = /\d{6}/.exec(home.messages.at(-1)?.text ?? '')?.[0] ?? ''
-    expect((await home.stranger.call(signIn, { body: { phone, code, deviceId: randomUUID() } })).name, when).toBe('李阿普')
+    await testApp.stranger.call(requestCode, { body: { phone } })
+    const code = /\d{6}/.exec(testApp.messages.at(-1)?.text ?? '')?.[0] ?? ''
+    expect((await testApp.stranger.call(signIn, { body: { phone, code, deviceId: randomUUID() } })).name, when).toBe('李阿普')
     expect(
       (await secretary.call(findMember, { body: { identityNumber } })).items.map(({ id }) => id),
       when,
     ).toEqual([memberId])
     expect(await secretary.call(revealIdentity, { params, purpose: '核对' }), when).toMatchObject({ identityNumber })
-    await expect(registerMembers(secretary, home.node('甲村党支部'), 1, { identityNumber }), when).rejects.toThrow('IDENTITY_NUMBER_TAKEN')
+    await expect(registerMembers(secretary, testApp.node('甲村党支部'), 1, { identityNumber }), when).rejects.toThrow(
+      'IDENTITY_NUMBER_TAKEN',
+    )
   }
   await works('before')
   await renew()
@@ -78,10 +91,10 @@ test('each purpose gets a new key, everything is sealed anew, and the old ones a
   await change((keys) => each(keys, (held) => ({ ...held, '2': newKey() })))
   await works('after the change')
   expect(await roots(), 'verifiers hear of the new root beside the old').toBe(2)
-  expect((await home.inside((ctx) => listOld(ctx, home.house.services.secrets, tables))).length).toBeGreaterThan(1)
+  expect((await testApp.inside((ctx) => listRowsWithOldKeys(ctx, testApp.app.services.secrets, tables))).length).toBeGreaterThan(1)
 
   await renew()
-  expect(await home.inside((ctx) => listOld(ctx, home.house.services.secrets, tables))).toEqual([])
+  expect(await testApp.inside((ctx) => listRowsWithOldKeys(ctx, testApp.app.services.secrets, tables))).toEqual([])
   await works('sealed anew')
 
   await change((keys) => each(keys, ({ '2': second = '' }) => ({ '2': second })))
@@ -91,7 +104,7 @@ test('each purpose gets a new key, everything is sealed anew, and the old ones a
 })
 
 test('every sealed column is declared, so that none is forgotten at a change', async () => {
-  const columns = await home.inside((ctx) =>
+  const columns = await testApp.inside((ctx) =>
     ctx.query(sql<{ name: string }>`
       select table_schema || '.' || table_name || '.' || column_name as name from information_schema.columns
       where data_type = 'bytea' and column_name like '%sealed%' and table_schema not in ('pg_catalog', 'information_schema') order by 1`),

@@ -11,7 +11,7 @@ import {
   findKeyFile,
   keyFileOf,
   type KeyFile,
-  listOld,
+  listRowsWithOldKeys,
   newKey,
   openPool,
   platformTables,
@@ -23,9 +23,9 @@ import {
   transact,
   writeKeys,
 } from '#platform'
-import { partsOf } from '../zoneModules.ts'
+import { loadZone } from '../zoneModules.ts'
 import { useDatabase } from '../postgres.ts'
-import { mustBeOfZone } from '../zone.ts'
+import { assertZone } from '../zone.ts'
 
 const dataDir = dataDirOf(process.env)
 const isNewProduction = process.env['NODE_ENV'] === 'production' && !existsSync(keyFileOf(undefined, dataDir))
@@ -68,10 +68,10 @@ async function refuseNeeded(keys: KeyFile): Promise<void> {
   const pool = openPool(place.url, 'jobs', 1, 3_600_000)
   try {
     // As the other zone it would overlook tables, and drop a key that they need.
-    await mustBeOfZone(place.url, config.zone)
-    const { modules } = await partsOf(config.zone)
+    await assertZone(place.url, config.zone)
+    const { modules } = await loadZone(config.zone)
     const tables = [...platformTables, ...modules.flatMap((module) => module.tables)]
-    const old = await transact(pool, (ctx) => listOld(ctx, new Secrets(keys), tables))
+    const old = await transact(pool, (ctx) => listRowsWithOldKeys(ctx, new Secrets(keys), tables))
     if (old.length === 0) return
     const where = old.map(({ column, rows }) => `${column}: ${rows}`).join(', ')
     throw new Error(

@@ -4,7 +4,7 @@
  * are notified.
  */
 import { randomInt, randomUUID } from 'node:crypto'
-import { hashPassword, type House, readConfig, sql, tell, transact } from '#platform'
+import { hashPassword, type App, readConfig, sql, notifyAll, transact } from '#platform'
 import { openYigongli } from '../open.ts'
 import { useDatabase } from '../postgres.ts'
 
@@ -14,7 +14,7 @@ const letters = 'abcdefghjkmnpqrstuvwxyz23456789'
 const fourLetters = () => Array.from({ length: 4 }, () => letters[randomInt(letters.length)]).join('')
 
 /** Gives the account of this number another password and signs its devices out. @returns what to print @throws Error when there is no such account */
-export async function handOutPassword({ jobsPool, services }: House, phone: string): Promise<string> {
+export async function handOutPassword({ jobsPool, services }: App, phone: string): Promise<string> {
   const password = [fourLetters(), fourLetters(), fourLetters()].join('-')
   const hashed = await hashPassword('operator', password)
   return transact(jobsPool, async (ctx) => {
@@ -32,7 +32,7 @@ export async function handOutPassword({ jobsPool, services }: House, phone: stri
     const guards = await ctx.query(sql<{ accountId: string }>`
       select distinct account_id from platform.post
       where role in ('SECURITY_ADMIN', 'AUDITOR') and (until_day is null or until_day >= platform.today())`)
-    await tell(ctx, [...new Set([id, ...guards.map(({ accountId }) => accountId)])], {
+    await notifyAll(ctx, [...new Set([id, ...guards.map(({ accountId }) => accountId)])], {
       kind: 'identity.password',
       title: { zh: '运维人员发出了一个登录密码', en: 'Whoever runs the server has handed out a password' },
       body: {
@@ -52,8 +52,8 @@ if (import.meta.main) {
     const config = readConfig(process.env)
     const place = await useDatabase(config)
     try {
-      const house = await openYigongli(config, place.url)
-      console.log(await handOutPassword(house, process.argv[2] ?? '').finally(() => house.close()))
+      const app = await openYigongli(config, place.url)
+      console.log(await handOutPassword(app, process.argv[2] ?? '').finally(() => app.close()))
     } finally {
       await place.stop()
     }

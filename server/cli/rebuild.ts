@@ -1,18 +1,18 @@
 /** `npm run rebuild -- <projection>`: empties a projection and fills it again; without a name, lists them with how far they are. */
 import { lag, openPool, readConfig, rebuild } from '#platform'
-import { partsOf } from '../zoneModules.ts'
+import { loadZone } from '../zoneModules.ts'
 import { useDatabase } from '../postgres.ts'
-import { mustBeOfZone } from '../zone.ts'
+import { assertZone } from '../zone.ts'
 
 const config = readConfig(process.env)
 const place = await useDatabase(config)
 const pool = openPool(place.url, 'jobs', 2, 3_600_000)
-const { modules } = await partsOf(config.zone)
+const { modules } = await loadZone(config.zone)
 const projections = modules.flatMap((module) => module.projections ?? [])
 const name = process.argv[2]
 const projection = projections.find((p) => p.name === name)
 try {
-  await mustBeOfZone(place.url, config.zone)
+  await assertZone(place.url, config.zone)
   if (projection !== undefined) {
     const began = performance.now()
     await rebuild(pool, projection)

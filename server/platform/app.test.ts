@@ -4,35 +4,35 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { operations } from '#contract'
 import { me, requestCode, signIn } from '#contract/portal/identity'
 import { findMember } from '#contract/directory/members'
-import { openTestHouse, type OpenTestHouse } from '#test-app'
+import { createTestApp, type TestApp } from '#test-app'
 import { DomainError, handle, sql } from '#platform'
 import { buildHttp, type HttpParts } from './http/http.ts'
-import type { RememberedHierarchy } from './db/hierarchy.ts'
+import type { CachedHierarchy } from './db/hierarchy.ts'
 import { openLog } from './runtime/log.ts'
 import { Metrics } from './load/metrics.ts'
-import { RightOfWay } from './load/lowPriority.ts'
+import { LowPriorityScheduler } from './load/lowPriority.ts'
 import { Sessions } from './auth/sessions.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 
 beforeAll(async () => {
-  home = await openTestHouse()
+  testApp = await createTestApp()
 })
 
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 /** What a server is built from, on the database of this house. */
 function partsOf(more: Partial<HttpParts>): HttpParts {
-  const { pool, services } = home.house
+  const { pool, services } = testApp.app
   return {
     pool,
     strangersPool: pool,
     sessions: new Sessions(pool, services.identity),
     secrets: services.secrets,
-    hierarchy: services.hierarchy as RememberedHierarchy,
+    hierarchy: services.hierarchy as CachedHierarchy,
     log: openLog('silent'),
     metrics: new Metrics(pool),
-    rightOfWay: new RightOfWay(),
+    lowPriority: new LowPriorityScheduler(),
     publicUrl: undefined,
     proxies: [],
     checkAnswers: false,
@@ -40,7 +40,7 @@ function partsOf(more: Partial<HttpParts>): HttpParts {
   }
 }
 
-const get = (path: string) => home.house.app.inject(path)
+const get = (path: string) => testApp.app.http.inject(path)
 
 describe('the operator', () => {
   test('is told that the process is alive, and that the database answers', async () => {
@@ -49,12 +49,12 @@ describe('the operator', () => {
   })
 
   test('gets numbers by operation and status, and none about a person', async () => {
-    await home.stranger.call(requestCode, { body: { phone: '19912345678' } })
+    await testApp.stranger.call(requestCode, { body: { phone: '19912345678' } })
     const metrics = (authorization?: string) =>
-      home.house.app.inject({ url: '/metrics', headers: authorization === undefined ? {} : { authorization } })
+      testApp.app.http.inject({ url: '/metrics', headers: authorization === undefined ? {} : { authorization } })
     for (const word of [undefined, '', 'Bearer', 'Bearer x']) expect((await metrics(word)).statusCode, 'closed to whoever asks').toBe(404)
     const { body, headers } = await metrics('Bearer the operator of this test')
-    for (const { name } of home.house.projections) expect(body).toContain(`yigongli_projection_lag_seconds{projection="${name}"} 0`)
+    for (const { name } of testApp.app.projections) expect(body).toContain(`yigongli_projection_lag_seconds{projection="${name}"} 0`)
     expect(headers['content-type']).toMatch(/^text\/plain/)
     expect(body).toMatch(/yigongli_request_seconds_count\{operation="identity.requestCode",status="2xx"\} 1/)
     expect(body).toMatch(/yigongli_database_connections\{state="total"\} \d/)
@@ -63,13 +63,13 @@ describe('the operator', () => {
   })
 
   test('is told that it is not ready when the database is away, while the process stays alive', async () => {
-    const other = await openTestHouse()
+    const other = await createTestApp()
     const person = await other.signIn('MEMBER', '甲村党支部')
-    await other.house.pool.end()
-    expect(await other.house.app.inject('/ready')).toMatchObject({ statusCode: 503 })
-    expect(await other.house.app.inject('/health')).toMatchObject({ statusCode: 200 })
+    await other.app.pool.end()
+    expect(await other.app.http.inject('/ready')).toMatchObject({ statusCode: 503 })
+    expect(await other.app.http.inject('/health')).toMatchObject({ statusCode: 200 })
     expect((await person.refusal(me)).code).toBe('DATABASE_AWAY')
-    await other.house.jobsPool.end()
+    await other.app.jobsPool.end()
   })
 })
 
@@ -92,7 +92,7 @@ test('the log says what failed and where, and nothing of people', async () => {
       handle(findMember, async () => JSON.parse('{"张三丰": 530000190001010002x')),
     ],
   )
-  const person = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+  const person = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
   const ask = (url: string, payload: object) => app.inject({ method: 'POST', url, headers: person.headers, payload })
   const answers = [
     await ask('/api/sign-in/code', { phone: '13812345678' }),
@@ -152,10 +152,10 @@ describe('an operation', () => {
 })
 
 test('closing ends open streams at once and leaves no connection', async () => {
-  const other = await openTestHouse()
-  await other.house.startWorker()
-  await other.house.app.listen({ port: 0, host: '127.0.0.1' })
-  const { port } = other.house.app.server.address() as AddressInfo
+  const other = await createTestApp()
+  await other.app.startWorker()
+  await other.app.http.listen({ port: 0, host: '127.0.0.1' })
+  const { port } = other.app.http.server.address() as AddressInfo
   const secretary = await other.signIn('BRANCH_SECRETARY', '甲村党支部')
   const stream = operations.find((operation) => operation.stream === true)
   const path = (stream?.path ?? '').replace(':organisationId', other.node('甲村党支部').id)
@@ -172,5 +172,5 @@ test('closing ends open streams at once and leaves no connection', async () => {
   // It used to be possible only that the server waits for the followers: then this test runs into its time limit.
   await other.close()
   expect(await Promise.all(ends)).toEqual(followers.map(() => 'ended'))
-  expect(other.house.pool.load().total).toBe(0)
+  expect(other.app.pool.load().total).toBe(0)
 })

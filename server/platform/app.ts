@@ -1,6 +1,5 @@
 /** Opens the house: pools, services, modules, routes, projections, jobs — and closes it again. */
 import { createHash, timingSafeEqual } from 'node:crypto'
-import { join } from 'node:path'
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -12,7 +11,7 @@ import { AuditWatch } from './audit/status.ts'
 import { transact } from './db/transact.ts'
 import { openPool, type Pool, sql } from './db/database.ts'
 import { Files } from './files/files.ts'
-import { type FindNodes, RememberedHierarchy } from './db/hierarchy.ts'
+import { type FindNodes, CachedHierarchy } from './db/hierarchy.ts'
 import { buildHttp } from './http/http.ts'
 import { Identity } from './auth/identity.ts'
 import { openIntercom } from './db/pubsub.ts'
@@ -25,12 +24,12 @@ import type { Module, Services } from './module.ts'
 import { type DigestCursor, type DigestGateway, sendDigests } from './notifications/notify.ts'
 import { Channels } from './notifications/channels.ts'
 import { Origin } from './runtime/origin.ts'
-import { Outgoing } from './notifications/smsOutbox.ts'
+import { SmsOutbox } from './notifications/smsOutbox.ts'
 import { performer } from './operations/perform.ts'
 import { lag, type Projection, runProjections } from './events/projections.ts'
-import { Proofs } from './auth/credentials.ts'
+import { Credentials } from './auth/credentials.ts'
 import { rekeying } from './events/keyRotation.ts'
-import { RightOfWay } from './load/lowPriority.ts'
+import { LowPriorityScheduler } from './load/lowPriority.ts'
 import type { Secrets } from './runtime/secrets.ts'
 import { Sessions } from './auth/sessions.ts'
 import type { SmsGateway } from './notifications/sms.ts'
@@ -44,7 +43,7 @@ export type GatewayParts = Pick<Services, 'pool' | 'secrets' | 'metrics' | 'orig
 /** The contact address given to push services while PUBLIC_URL is not set. */
 const placeholderAddress = 'https://yigongli.invalid'
 
-export interface HouseOptions {
+export interface AppOptions {
   url: string
   dataDir: string
   /** A folder in the machine's memory, for what must never lie on a disk. */
@@ -86,7 +85,9 @@ export interface HouseOptions {
   strangersPoolSize?: number
 }
 
-export interface House {
+export interface App {
+  http: FastifyInstance
+  /** @deprecated Use `http`. */
   app: FastifyInstance
   pool: Pool
   /** Stands outside row-level security; for projections, jobs and seeds. */
@@ -115,22 +116,22 @@ export const migrationFolders = (modules: readonly Module[]): MigrationFolder[] 
   modules.filter(({ tables }) => tables.length > 0).map(({ name, tables }) => ({ name, folder: getMigrationFolder(name), tables }))
 
 /** Builds everything on a migrated database; nothing listens and nothing runs in the background yet. */
-export async function openHouse(options: HouseOptions): Promise<House> {
+export async function createApp(options: AppOptions): Promise<App> {
   const { modules } = options
   for (const module of modules) module.provides?.()
   const log = openLog(options.logLevel ?? 'info', options.logTo)
   const pool = openPool(options.url, 'app', options.poolSize ?? 16)
   const strangersPool = openPool(options.url, 'app', options.strangersPoolSize ?? 6)
   const jobsPool = openPool(options.url, 'jobs', 10, 300_000)
-  const hierarchy = new RememberedHierarchy(options.findNodes)
+  const hierarchy = new CachedHierarchy(options.findNodes)
   const identity = new Identity(options.secrets, hierarchy)
   const sessions = new Sessions(pool, identity)
   const metrics = new Metrics(pool)
   const { perform, performTogether } = performer(hierarchy, () => handled, options.checkAnswers ?? false)
-  const origin = (): string => new Origin(app, options.publicUrl).toString()
+  const origin = (): string => new Origin(http, options.publicUrl).toString()
   const { secrets, smsUrl } = options
   const sms = typeof options.sms === 'function' ? options.sms({ pool: jobsPool, secrets, metrics, origin, log, smsUrl }) : options.sms
-  const outgoing = new Outgoing(jobsPool, secrets, sms)
+  const outgoing = new SmsOutbox(jobsPool, secrets, sms)
   const unfollow = options.keyFile === undefined ? () => {} : options.secrets.follow(options.keyFile, log)
   const { witness } = options
   const audit = witness === undefined ? undefined : new AuditWatch(jobsPool, witness, options.secrets, log)
@@ -152,7 +153,7 @@ export async function openHouse(options: HouseOptions): Promise<House> {
     outgoing,
     smsUrl,
     digests: options.digests ?? new Channels(secrets, sms, options.publicUrl ?? placeholderAddress),
-    proofs: new Proofs(options.secrets, options.demo),
+    proofs: new Credentials(options.secrets, options.demo),
     log,
     tasks: (ctx) =>
       tasksOfAll(
@@ -173,8 +174,8 @@ export async function openHouse(options: HouseOptions): Promise<House> {
     },
   }
   const handled = modules.flatMap((m) => m.handlers?.(services) ?? [])
-  const rightOfWay = new RightOfWay()
-  const app = buildHttp(
+  const lowPriority = new LowPriorityScheduler()
+  const http = buildHttp(
     {
       pool,
       strangersPool,
@@ -183,7 +184,7 @@ export async function openHouse(options: HouseOptions): Promise<House> {
       secrets: options.secrets,
       log,
       metrics,
-      rightOfWay,
+      lowPriority,
       publicUrl: options.publicUrl,
       proxies: options.proxies ?? [],
       checkAnswers: options.checkAnswers ?? false,
@@ -193,14 +194,15 @@ export async function openHouse(options: HouseOptions): Promise<House> {
   )
   const projections = modules.flatMap((m) => m.projections ?? [])
   const jobs = [...ownJobs(options, services), outgoing.job, ...modules.flatMap((m) => m.jobs?.(services) ?? [])]
-  health(app, pool, metrics, projections, options.metricsToken)
-  const ours = new Origin(app, options.publicUrl)
-  app.addHook('onListen', async () => video.serve(app.server, (from, host) => ours.includes(from, host)))
+  health(http, pool, metrics, projections, options.metricsToken)
+  const ours = new Origin(http, options.publicUrl)
+  http.addHook('onListen', async () => video.serve(http.server, (from, host) => ours.includes(from, host)))
   const running: { stop(): Promise<void> }[] = []
   const beside = await Promise.all(modules.flatMap((m) => m.whileOpen?.(services) ?? []))
-  app.addHook('onListen', async () => void beside.push(...modules.flatMap((m) => m.whileServing?.(services) ?? [])))
+  http.addHook('onListen', async () => void beside.push(...modules.flatMap((m) => m.whileServing?.(services) ?? [])))
   return {
-    app,
+    http,
+    app: http,
     pool,
     jobsPool,
     services,
@@ -208,7 +210,7 @@ export async function openHouse(options: HouseOptions): Promise<House> {
     jobs,
     log,
     async startWorker(onTime = true) {
-      running.push(runProjections(jobsPool, projections, log, metrics, rightOfWay))
+      running.push(runProjections(jobsPool, projections, log, metrics, lowPriority))
       running.push(await runJobs(options.url, jobsPool, onTime ? jobs : jobs.map(({ cron: _cron, ...job }) => job), log))
       // Stopped last: it hands over what the others have still written.
       if (witness !== undefined) running.push(runWitnessing(jobsPool, witness, log, metrics))
@@ -218,14 +220,14 @@ export async function openHouse(options: HouseOptions): Promise<House> {
       // First: modules still hear who has left.
       await video.stop()
       for (const stop of beside) stop()
-      await app.close()
+      await http.close()
       for (const part of running) await part.stop()
       await Promise.all([pool.end(), strangersPool.end(), jobsPool.end(), intercom.close()])
     },
   }
 }
 
-function ownJobs({ secrets, modules }: HouseOptions, { audit, files, digests }: Services): Job[] {
+function ownJobs({ secrets, modules }: AppOptions, { audit, files, digests }: Services): Job[] {
   const digestCursor: DigestCursor = {}
   return [
     rekeying(secrets, [...platformTables, ...modules.flatMap(({ tables }) => tables)]),
@@ -253,9 +255,9 @@ function ownJobs({ secrets, modules }: HouseOptions, { audit, files, digests }: 
  * `/health`: the process answers · `/ready`: the database answers · `/metrics`: numbers for the operator, for whoever bears the token: how busy a
  * place is can be read from them. How far behind the projections are is among them.
  */
-function health(app: FastifyInstance, pool: Pool, metrics: Metrics, projections: readonly Projection[], token: string | undefined): void {
-  app.get('/health', () => ({ alive: true }))
-  app.get('/ready', async (_request, reply) => {
+function health(http: FastifyInstance, pool: Pool, metrics: Metrics, projections: readonly Projection[], token: string | undefined): void {
+  http.get('/health', () => ({ alive: true }))
+  http.get('/ready', async (_request, reply) => {
     try {
       await transact(pool, (ctx) => ctx.query(sql`select 1`), { reads: true })
       return { ready: true }
@@ -263,7 +265,7 @@ function health(app: FastifyInstance, pool: Pool, metrics: Metrics, projections:
       return reply.status(503).send({ ready: false })
     }
   })
-  app.get('/metrics', async (request, reply) => {
+  http.get('/metrics', async (request, reply) => {
     const { authorization = '' } = request.headers
     const digest = (text: string) => createHash('sha256').update(text).digest()
     if (token === undefined || !timingSafeEqual(digest(authorization), digest(`Bearer ${token}`))) return reply.callNotFound()

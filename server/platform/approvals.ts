@@ -5,11 +5,11 @@
 import { randomUUID } from 'node:crypto'
 import type { Operation } from '#contract/operation'
 import { holds, isOffice, type Permission, permissionsOf, roleNames, roles } from '#contract/roles'
-import { mustBeFresh } from './operations/authorize.ts'
-import { type Caller, inNameOf, type Node } from './db/caller.ts'
+import { requireRecentAuth } from './operations/authorize.ts'
+import { type Caller, onBehalfOf, type Node } from './db/caller.ts'
 import type { Context } from './db/context.ts'
 import { type RawBuilder, sql } from './db/database.ts'
-import { cannot, DomainError, type Sentence } from './runtime/errors.ts'
+import { domainError, DomainError, type LocalizedText } from './runtime/errors.ts'
 import { isOneOf } from './operations/guards.ts'
 import { hashOf } from './runtime/hash.ts'
 import type { Services } from './module.ts'
@@ -36,9 +36,9 @@ export interface Wish {
   needs: Permission
   node: Pick<Node, 'id' | 'path' | 'county'>
   /** What is asked for, in a sentence that the other person can judge. */
-  about: Sentence
+  about: LocalizedText
   /** What they should know beside it. It may be different by the time they agree, and is no part of what they agree to. */
-  beside?: Sentence | undefined
+  beside?: LocalizedText | undefined
   /** The call as it came, to be done again. */
   asked: Asked
   /** Accounts that gain by it and so cannot agree. */
@@ -68,7 +68,7 @@ function waiting({ about, needs }: Pick<Wish, 'about' | 'needs'>): DomainError {
 
 /** What was agreed to is not what would be done now. */
 const otherByNow = () =>
-  cannot(
+  domainError(
     'STALE_VERSION',
     '提出之后情况变了，现在办理的结果会和这里写的不同。请不同意，并请对方重新提出。',
     'Things have changed since this was asked for, and it would now do something else. Refuse it, and have it asked for again.',
@@ -79,7 +79,7 @@ const otherByNow = () =>
  * matter is withdrawn: of two that wait, the other person would not know which is meant.
  * @throws DomainError PROOF_NEEDED, and AGREEMENT_NEEDED after what is asked for was written down
  */
-export async function mustAgree(ctx: Context, { secrets }: Pick<Services, 'secrets'>, wish: Wish): Promise<void> {
+export async function requireApproval(ctx: Context, { secrets }: Pick<Services, 'secrets'>, wish: Wish): Promise<void> {
   const {
     operation,
     needs,
@@ -91,7 +91,7 @@ export async function mustAgree(ctx: Context, { secrets }: Pick<Services, 'secre
     fetched = false,
     matter = Object.values(asked.params ?? {}),
   } = wish
-  mustBeFresh(ctx.account)
+  requireRecentAuth(ctx.account)
   // Somebody agreed to what they read: when it would do something else by now, they are asked again. A file is of its day anyway.
   const hash = hashOf([operation.id, asked, fetched ? null : about])
   const known = await ctx.find(sql<{ id: string; state: string }>`
@@ -127,7 +127,7 @@ export interface Agreement {
   needs: Permission
   nodeId: string
   path: string
-  about: Sentence
+  about: LocalizedText
   accountId: string
   byName: string
   concerns: string[]
@@ -163,7 +163,7 @@ async function withdrawn(ctx: Context, which: RawBuilder<unknown>): Promise<numb
 }
 
 const tooLate = () =>
-  cannot('NOT_FOUND', '已经有人办了这件事，不能再撤回。', 'Somebody has decided on it already; it cannot be taken back.')
+  domainError('NOT_FOUND', '已经有人办了这件事，不能再撤回。', 'Somebody has decided on it already; it cannot be taken back.')
 
 /** Takes back a wish of the caller's own; twice is once. @throws DomainError NOT_FOUND when somebody has decided on it */
 export async function withdraw(ctx: Context, id: string): Promise<void> {
@@ -234,11 +234,14 @@ export async function decide(
 /** Whoever asked, in the post they asked in, if they still hold it. They proved who they are when they asked. */
 async function callerOf(ctx: Context, { identity }: Services, { accountId, byName }: Agreement, postId: string): Promise<Caller> {
   const posts = await identity.posts(ctx, accountId)
-  return inNameOf({ id: accountId, name: byName, provenAt: ctx.now.toISOString(), posts }, posts.find((post) => post.id === postId) ?? null)
+  return onBehalfOf(
+    { id: accountId, name: byName, provenAt: ctx.now.toISOString(), posts },
+    posts.find((post) => post.id === postId) ?? null,
+  )
 }
 
 /** The caller's wishes in this post that were agreed to and are still to be fetched. @param operation its id */
-export const listAgreed = (ctx: Context, operation: string) =>
+export const listApproved = (ctx: Context, operation: string) =>
   ctx.query(sql<Pick<Agreement, 'id' | 'about'> & { askedSealed: Buffer }>`
     select id, about, asked_sealed from platform.agreement where county = ${ctx.post.node.county} and account_id = ${ctx.account.id} and post_id = ${ctx.post.id}
       and operation = ${operation} and state = 'AGREED' and good_until > ${ctx.now}`)

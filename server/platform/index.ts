@@ -1,29 +1,38 @@
 /** The platform's door. It knows people, posts, places in a hierarchy, events, jobs, files — and not one word of the field. */
-export { type Agreement, decide, listAgreed, listAgreements, mustAgree, withdraw } from './approvals.ts'
-export { mustBeFresh } from './operations/authorize.ts'
-export { type Hands, isOneOf } from './operations/guards.ts'
+export { type Agreement, decide, listApproved, listAgreements, requireApproval, withdraw } from './approvals.ts'
+export { requireRecentAuth } from './operations/authorize.ts'
+export { type Contributors, isOneOf } from './operations/guards.ts'
 export { findHeader, readJson } from './operations/body.ts'
-export { listLooks } from './audit/audit.ts'
+export { listAccessLog } from './audit/audit.ts'
 export type { AuditFinding } from './audit/findings.ts'
 export { addDocs } from './http/apiDocs.ts'
 export { dataDirOf, defaultKeyFile, findKeyFile, readConfig, type Config } from './runtime/config.ts'
 export { clockAhead, dateAhead, setClock } from './runtime/clock.ts'
 export { contains } from './db/textSearch.ts'
-export { type Account, type Caller, inNameOf, type Node, type Post, Scope } from './db/caller.ts'
+export { type Account, type Caller, onBehalfOf, type Node, type Post, Scope } from './db/caller.ts'
 export { Context, type EventInput, onCommit } from './db/context.ts'
-export { outsideTransactions, transact, transactAgain } from './db/transact.ts'
-export { comesAfter, keyOfMoment, pageBy, pageOf } from './db/pagination.ts'
+export { assertNoTransaction, transact, transactWithRetry } from './db/transact.ts'
+export { afterCursor, keyOfMoment, pageBy, pageOf } from './db/pagination.ts'
 export { openPool, type Pool, type RawBuilder, sql } from './db/database.ts'
-export { cannot, DomainError, type FieldProblem, inLanguage, refuseMisfit, type Sentence, wrong, wrongCursor } from './runtime/errors.ts'
 export {
-  forgetFiles,
-  holdStrangersFiles,
+  domainError,
+  DomainError,
+  type FieldProblem,
+  inLanguage,
+  assertNoViolation,
+  type LocalizedText,
+  validationError,
+  invalidCursor,
+} from './runtime/errors.ts'
+export {
+  deleteFiles,
+  claimAnonymousFiles,
   leaveToOffice,
   type MadeFile,
-  mustOwnFiles,
+  assertOwnsFiles,
   ofRecords,
   type StoredFile,
-  strangers,
+  anonymousOwner,
 } from './files/files.ts'
 export {
   type Call,
@@ -31,16 +40,16 @@ export {
   done,
   handle,
   handleGuarded,
-  type Handled,
+  type RouteHandler,
   handleInBatches,
   handleInSteps,
   handleStream,
   handleWithSecret,
   type Refusal,
-  type Within,
+  type RunInTransaction,
 } from './operations/handle.ts'
 export { hashOf, idOf } from './runtime/hash.ts'
-export { type House, type HouseOptions, type GatewayParts, migrationFolders, openHouse } from './app.ts'
+export { type App, type AppOptions, type GatewayParts, migrationFolders, createApp } from './app.ts'
 export { handleReading, isWithinDay } from './operations/readQuota.ts'
 export { sessionCookie } from './http/requestIdentity.ts'
 export {
@@ -58,37 +67,37 @@ export {
 export { KnownDevice, knownCookie } from './auth/knownDevices.ts'
 export { noSmsLimits, type SmsGateway, type SmsLimits, type SmsMessage } from './notifications/sms.ts'
 export { type Claimant, hashPassword, isPassword, refused } from './auth/credentials.ts'
-export { addJob, doPortion, type Job } from './events/jobs.ts'
+export { addJob, runJobBatch, type Job } from './events/jobs.ts'
 export { migrate } from './db/migrate.ts'
 export type { Module, Services } from './module.ts'
 export { Channels, channelsOf, chooseSms, reachedByPhone, subscribe, unsubscribe } from './notifications/channels.ts'
 export { pushKeyOf } from './notifications/webPush.ts'
 export {
   type DigestGateway,
-  forgetNotices,
+  deleteNotifications,
   mayDisturb,
   type Notice,
   notify,
   sendAtOnce,
   sendDigests,
-  takeBack,
-  tell,
+  retractNotifications,
+  notifyAll,
 } from './notifications/notify.ts'
 export {
   catchUp,
   countAsRead,
   type Event,
-  holdProjection,
+  lockProjection,
   lag,
   type Projection,
   rebuild,
-  standingOf,
+  projectionStatus,
   step,
   unreadEvents,
   unreadOf,
 } from './events/projections.ts'
-export type { KeptFile } from './operations/ranges.ts'
-export { listOld } from './events/keyRotation.ts'
+export type { FileOnDisk } from './operations/ranges.ts'
+export { listRowsWithOldKeys } from './events/keyRotation.ts'
 export {
   createKeyFile,
   keyFileOf,
@@ -103,20 +112,21 @@ export {
   Secrets,
   writeKeys,
 } from './runtime/secrets.ts'
-export { translate } from './http/errorResponse.ts'
-export { few, insert, put, relation, save, update } from './db/rows.ts'
-export { inTurn } from './db/advisoryLock.ts'
-export { sentAgain } from './db/idempotency.ts'
+export { toDomainError } from './http/errorResponse.ts'
+export { opaqueArray, insert, put, relation, save, update } from './db/rows.ts'
+export { advisoryLock } from './db/advisoryLock.ts'
+export { checkIdempotency } from './db/idempotency.ts'
 export { isDay, isId } from './runtime/inputPatterns.ts'
-export { mustBeAt } from './runtime/stateGuard.ts'
+export { assertState } from './runtime/stateGuard.ts'
 export { hiddenAmong, mayShow } from './runtime/smallCellSuppression.ts'
-export { type Placement, platformTables } from './db/tables.ts'
+export { type TableDefinition, platformTables } from './db/tables.ts'
 export type { Counted } from './operations/measures.ts'
 export { fewNames, type Task, type TasksOf } from './operations/tasks.ts'
-export { Thread } from './load/workerThread.ts'
-export { attempt, isSpent, refuseSpent } from './load/rateLimit.ts'
+export { WorkerThread } from './load/workerThread.ts'
+export { rateLimit, isRateLimited, assertWithinRateLimit } from './load/rateLimit.ts'
 export { standingAt, trustedKeys, trustKey, type TrustedKey, withdrawTrust } from './auth/trustStore.ts'
 export { type AuditReport, type KnownEnd, verifyAudit } from './audit/verify.ts'
-export { Witness, type WitnessPlace, WitnessProblem } from './audit/witnessClient.ts'
+export { Witness, type WitnessEndpoint, WitnessError } from './audit/witnessClient.ts'
 export type { Grant, OpenRoom, VideoEngine, VideoEvent } from '#video'
-export { handOver } from './audit/upload.ts'
+export { uploadAudit } from './audit/upload.ts'
+export * from './deprecated.ts'

@@ -4,7 +4,7 @@ import type { VideoEngine } from '#video'
 import type { AuditWatch } from './audit/status.ts'
 import type { Config } from './runtime/config.ts'
 import type { Context } from './db/context.ts'
-import type { Handled } from './operations/handle.ts'
+import type { RouteHandler } from './operations/handle.ts'
 import type { Hierarchy } from './db/hierarchy.ts'
 import type { Identity } from './auth/identity.ts'
 import type { Job } from './events/jobs.ts'
@@ -12,14 +12,14 @@ import type { Logger } from 'pino'
 import type { Files } from './files/files.ts'
 import type { Counted } from './operations/measures.ts'
 import type { Metrics } from './load/metrics.ts'
-import type { Outgoing } from './notifications/smsOutbox.ts'
+import type { SmsOutbox } from './notifications/smsOutbox.ts'
 import type { DigestGateway } from './notifications/notify.ts'
 import type { Pool } from './db/database.ts'
 import type { Perform, PerformTogether } from './operations/perform.ts'
 import type { Projection } from './events/projections.ts'
-import type { Proofs } from './auth/credentials.ts'
+import type { Credentials } from './auth/credentials.ts'
 import type { Secrets } from './runtime/secrets.ts'
-import type { Placement } from './db/tables.ts'
+import type { TableDefinition } from './db/tables.ts'
 import type { Task, TasksOf } from './operations/tasks.ts'
 
 /** What the platform lends to modules when the house is opened. */
@@ -35,13 +35,13 @@ export interface Services {
   metrics: Metrics
   hierarchy: Hierarchy
   /** Text messages, written with the act they belong to. */
-  outgoing: Outgoing
+  outgoing: SmsOutbox
   /** The operator's own gateway (`SMS_URL`); used while no provider is set on the console. */
   smsUrl: string | undefined
   /** Web Push and text messages, as each person has chosen; for `sendAtOnce`. */
   digests: DigestGateway
   /** Codes and passwords. */
-  proofs: Proofs
+  proofs: Credentials
   log: Logger
   /** Does another operation inside an open transaction, validated and authorised as a request is. */
   perform: Perform
@@ -68,8 +68,8 @@ export interface Services {
 
 export interface Module {
   name: string
-  tables: readonly Placement[]
-  handlers?(services: Services): Handled[]
+  tables: readonly TableDefinition[]
+  handlers?(services: Services): RouteHandler[]
   /** Hands to modules before it what they may not import. Called when the house is opened. */
   provides?(): void
   /** What every process holds in mind from the start, whatever it does. @returns stops it */

@@ -9,7 +9,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { onDay, type Queue, withCopy } from '#contract/public-services/queue'
 import { getQueue } from '#contract/public-services/stations'
 import { timeOf } from '#procedures'
-import { addDays, dayOf, everywhere } from '#rules'
+import { addDays, dayOf, nationalDefault } from '#rules'
 import type { Disk } from './disk.ts'
 import type { Answer, Line, Session } from './upstream.ts'
 
@@ -82,7 +82,7 @@ export class Desks {
 
   async admit(session: Session, officeId: string): Promise<Verdict> {
     const name = `${nameOf(session)} ${hashOf(session['x-device-id'], session['x-post'], officeId)}`
-    const earliest = addDays(this.#today, -timeOf('COUNTER-AWAY.away', { ...everywhere, on: this.#today }).n)
+    const earliest = addDays(this.#today, -timeOf('COUNTER-AWAY.away', { ...nationalDefault, on: this.#today }).n)
     this.#keepOnly((_, day) => day >= earliest)
     const isKnown = () => name in this.#disk.state.admitted
     const asked = { params: { organisationId: officeId }, ...(isKnown() && { patience: patienceMilliseconds }) }

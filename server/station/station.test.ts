@@ -23,8 +23,8 @@ import type { Operation } from '#contract/operation'
 import { getPackageKeys, putDeviceKey, putPackage, putPackedFile } from '#contract/portal/packages'
 import { callTicket, getCalls, getQueue, putQueue, putTicket } from '#contract/public-services/stations'
 import { putAct } from '#contract/portal/sync'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
-import { type House, sql } from '#platform'
+import { createTestApp, type TestApp, type Person } from '#test-app'
+import { type App, sql } from '#platform'
 import { type Keys, parcelsOf, readNote } from '../../web/console/core/cases/counter/parcels.ts'
 import { openingOf, stepOf } from '../../web/console/core/cases/counter/taking.ts'
 import { actFor, Sights } from '../../web/shared/offline/command.ts'
@@ -35,10 +35,10 @@ import { deskAt, fillOffices } from '../test/offices.ts'
 import type { State } from './disk.ts'
 
 const [town, village] = ['532530102000', '532530102201']
-const home = fileURLToPath(new URL('../..', import.meta.url))
+const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 const scan = Buffer.from(`%PDF-1.4 ${'a page of her papers '.repeat(20_000)}`)
 
-let place: OpenTestHouse
+let testApp: TestApp
 let params: { organisationId: string }
 /** As they reach the platform directly; `.on(atNode)` through the node. */
 let [luo, pan, elsewhere] = [] as unknown as [Person, Person, Person]
@@ -68,7 +68,7 @@ async function startNode(): Promise<void> {
     HOST: '127.0.0.1',
     DATA_DIR: folder,
   }
-  const child = spawn(process.execPath, ['server/station/main.ts'], { cwd: home, env, stdio: ['ignore', 'pipe', 'inherit'] })
+  const child = spawn(process.execPath, ['server/station/main.ts'], { cwd: projectRoot, env, stdio: ['ignore', 'pipe', 'inherit'] })
   node = child
   await once(child.stdout, 'data')
 }
@@ -108,19 +108,19 @@ const atNode = {
     payload === undefined
       ? send(method, url, headers)
       : send(method, url, { ...headers, 'content-type': 'application/json' }, Buffer.from(JSON.stringify(payload))),
-} as unknown as House['app']
+} as unknown as App['http']
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await fillOffices(place)
-  const desk = await deskAt(place, '罗小琴', town)
+  testApp = await createTestApp()
+  await fillOffices(testApp)
+  const desk = await deskAt(testApp, '罗小琴', town)
   luo = desk.person
-  pan = (await deskAt(place, '盘小梅', town)).person
-  elsewhere = (await deskAt(place, '李外乡', '532301000000')).person
+  pan = (await deskAt(testApp, '盘小梅', town)).person
+  elsewhere = (await deskAt(testApp, '李外乡', '532301000000')).person
   params = { organisationId: desk.organisationId }
-  await place.house.app.listen({ port: 0, host: '127.0.0.1' })
+  await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
   wire = createServer((near) => {
-    const far = line === 'up' ? connect(portOf(place.house.app.server), '127.0.0.1') : undefined
+    const far = line === 'up' ? connect(portOf(testApp.app.http.server), '127.0.0.1') : undefined
     for (const socket of far === undefined ? [near] : [near, far]) sockets.add(socket.on('error', () => {}))
     if (far !== undefined) near.pipe(far).pipe(near)
     if (line === 'cut') near.destroy()
@@ -129,7 +129,7 @@ beforeAll(async () => {
   for (const server of [wire, free]) await once(server.listen(0, '127.0.0.1'), 'listening')
   origin = `https://127.0.0.1:${portOf(free)}`
   await once(free.close(), 'close')
-  folder = join(place.dataDir, 'station')
+  folder = join(testApp.dataDir, 'station')
   await startNode()
   keys = await keysOf(luo.on(atNode))
 })
@@ -146,7 +146,7 @@ afterAll(async () => {
   await killNode()
   setLine('cut')
   wire.close()
-  await place.close()
+  await testApp.close()
 })
 
 const statusOf = async (person: Person, operation: Operation = getQueue) => (await person.on(atNode).ask(operation, { params })).status
@@ -155,18 +155,18 @@ const take = async (person: Person, lane: 'USUAL' | 'FIRST', ticketId = randomUU
 
 test('started without the platform’s address it says what is missing', () => {
   const env = { ...process.env, PLATFORM_URL: '', PUBLIC_URL: 'http://192.168.1.5:8443' }
-  const { status, stderr } = spawnSync(process.execPath, ['start.mjs', '--station'], { cwd: home, env, encoding: 'utf8' })
+  const { status, stderr } = spawnSync(process.execPath, ['start.mjs', '--station'], { cwd: projectRoot, env, encoding: 'utf8' })
   expect(status).toBe(1)
   expect(stderr).toMatch(/PLATFORM_URL: .*address of the platform.*\n.*PUBLIC_URL: .*https.*\n.*OFFICE_ID: /)
 })
 
 test('it lets in whom the platform lets in, from its own pages, and leads nowhere else', async () => {
   const [gone, leaving, late] = [
-    await deskAt(place, '被撤销', town),
-    await deskAt(place, '下班了', town),
-    await deskAt(place, '来晚了', town),
+    await deskAt(testApp, '被撤销', town),
+    await deskAt(testApp, '下班了', town),
+    await deskAt(testApp, '来晚了', town),
   ]
-  const everybody = [luo, pan, gone.person, leaving.person, elsewhere, place.stranger]
+  const everybody = [luo, pan, gone.person, leaving.person, elsewhere, testApp.stranger]
   expect(await Promise.all(everybody.map((person) => statusOf(person)))).toEqual([200, 200, 200, 200, 404, 401])
   await gone.person.call(revokeSession, { params: { sessionId: (await gone.person.call(me)).sessionId } })
   expect(await statusOf(gone.person)).toBe(401)
@@ -201,10 +201,10 @@ test('two desks share one queue through a silent line and a power cut, and the p
   expect(await take(luo, 'USUAL', id)).toBeLessThan(4)
   await luo.on(atNode).call(callTicket, { params, body: { act: 'NEXT', desk: 1, number: null } })
   const { today } = await pan.on(atNode).call(callTicket, { params, body: { act: 'NEXT', desk: 2, number: null } })
-  const screen = await place.stranger.on(atNode).call(getCalls, calls)
+  const screen = await testApp.stranger.on(atNode).call(getCalls, calls)
   expect(screen).toMatchObject({ called: [{ number: 4 }, { number: 1 }], waiting: [2, 3] })
   setLine('up')
-  await expect.poll(() => statusOf(pan).then(() => place.stranger.call(getCalls, calls))).toEqual(screen)
+  await expect.poll(() => statusOf(pan).then(() => testApp.stranger.call(getCalls, calls))).toEqual(screen)
   // A copy that has given fewer numbers is not taken, and one that is no queue is named.
   expect((await luo.call(putQueue, { params, body: { ...today, taken: 1, tickets: [] } })).today).toEqual(today)
   const twice = await luo.refusal(putQueue, { params, body: { ...today, tickets: [...today.tickets, ...today.tickets] } })
@@ -216,7 +216,7 @@ test('whoever a copy leaves out stands among the skipped and gets their place ba
   const without = { ...today, tickets: today.tickets.filter(({ number }) => number !== 2) }
   expect(await pan.on(atNode).call(putQueue, { params, body: without })).toMatchObject({ waiting: [{ number: 3 }], missed: [2] })
   const last = sql`select actor_name, row_count from platform.audit where operation = 'stations.putQueue' order by at desc limit 1`
-  await expect.poll(() => place.inside((ctx) => ctx.find(last))).toEqual({ actorName: '盘小梅', rowCount: 1 })
+  await expect.poll(() => testApp.inside((ctx) => ctx.find(last))).toEqual({ actorName: '盘小梅', rowCount: 1 })
   setLine('cut')
   expect((await pan.on(atNode).call(putQueue, { params, body: { ...today, tickets: [] } })).missed).toEqual([2, 3])
   const { waiting } = await luo.on(atNode).call(callTicket, { params, body: { act: 'BACK', desk: 1, number: 2 } })
@@ -271,7 +271,7 @@ test('what a clerk gave it arrives once with its scan, though her computer is br
   await remove(acts[0]?.id)
   const note = (await held())[1]?.note
   expect(await readNote(note ?? '', (await pan.call(getCounterKey, { params })).key)).toMatchObject({ name: granny.name, by: '罗小琴' })
-  const ofVillage = await deskAt(place, '盘代办', village)
+  const ofVillage = await deskAt(testApp, '盘代办', village)
   const { key } = await ofVillage.person.call(getCounterKey, { params: { organisationId: ofVillage.organisationId } })
   expect(await readNote(note ?? '', key)).toBeUndefined()
 
@@ -296,7 +296,7 @@ test('what a clerk gave it arrives once with its scan, though her computer is br
 })
 
 test('a clerk of another office leaves nothing on it, and its own cannot make it slow', async () => {
-  const { person, organisationId } = await deskAt(place, '外县人', '532301000000')
+  const { person, organisationId } = await deskAt(testApp, '外县人', '532301000000')
   const body = { packageId: null, sealed: 'x', note: 'n' }
   const give = async (by: Person, to: object) =>
     (await by.on(atNode).ask(putParcel, { params: { ...params, ...to, parcelId: randomUUID() }, body })).status
@@ -317,12 +317,12 @@ test('one clerk cannot take the room of the others', async () => {
   expect(await give(pan)).toBe(200)
   await restart(({ parcels }) => ({ parcels: parcels.map((one) => ({ ...one, note: 'n'.repeat(1024 ** 2) })) }))
   setLine('up')
-  expect([await give(pan), await give(await pan.elsewhere(place.house)), await give(luo)]).toEqual([507, 507, 200])
+  expect([await give(pan), await give(await pan.elsewhere(testApp.app)), await give(luo)]).toEqual([507, 507, 200])
   await restart(() => ({ parcels: [] }))
 })
 
 test('what she gave it before her session ended arrives when she signs in on any computer; what was given afterwards does not', async () => {
-  const { person: bai } = await deskAt(place, '白小兰', town)
+  const { person: bai } = await deskAt(testApp, '白小兰', town)
   const hers = await keysOf(bai.on(atNode))
   await expect.poll(() => statusOf(bai)).toBe(200)
   setLine('cut')
@@ -353,7 +353,7 @@ test('what she gave it before her session ended arrives when she signs in on any
   const body = readFileSync(join(folder, 'sealed', fileId))
   expect((await pan.refusal(putPackedFile, { params: { fileId }, query, body })).code).toBe('PACKAGE_SESSION_ENDED')
 
-  expect(await statusOf(await bai.elsewhere(place.house))).toBe(200)
+  expect(await statusOf(await bai.elsewhere(testApp.app))).toBe(200)
   await expect.poll(stands).toEqual(['arrived', 'arrived', 'refused', 'refused'])
   expect(await Promise.all([before, after].map(async (one) => (await pan.ask(getCase, { params: one })).status))).toEqual([200, 404])
   await restart(() => ({ parcels: [] }))
@@ -377,7 +377,7 @@ test('a packed file counts under its own id, signed by a device that is still si
   await pan.on(atNode).call(putParcel, { params: { ...params, parcelId: fileId }, body: { packageId: null, sealed, note: null } })
   await expect.poll(stands).toEqual(['refused'])
   // The reason goes away.
-  await place.inside((ctx) => ctx.query(sql`update platform.session set expires_at = '2199-01-01' where account_id = ${luo.accountId}`))
+  await testApp.inside((ctx) => ctx.query(sql`update platform.session set expires_at = '2199-01-01' where account_id = ${luo.accountId}`))
   await restart(({ parcels }) => ({ parcels: parcels.map((one) => ({ ...one, triedAt: one.triedAt - 3_600_000 })) }))
   await expect.poll(stands).toEqual(['arrived'])
 })

@@ -21,7 +21,7 @@ import { putRegistration } from '#contract/party-life/floating'
 import * as registers from '#contract/directory/registers'
 import { putReview } from '#contract/party-life/reviews'
 import { holds, type Role, roleNames } from '#contract/roles'
-import { openTestHouse, type OpenTestHouse, type Person, type Planted } from '#test-app'
+import { createTestApp, type TestApp, type Person, type TestOrganisation } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { sql } from '#platform'
 import { plantAdmission } from './admission.ts'
@@ -31,7 +31,7 @@ import { earlierToday } from './gathering.ts'
 import { plantImport } from './importFile.ts'
 
 /** Kinds do not matter here; this one may stand below itself and has members and gatherings at every level. */
-const at = (name: string, above: string | null, county: string): Planted => ({ name, kind: 'FLOATING_ORG', above, county })
+const at = (name: string, above: string | null, county: string): TestOrganisation => ({ name, kind: 'FLOATING_ORG', above, county })
 const tree = [
   at('root', null, '530000'),
   at('parent', 'root', '532530'),
@@ -64,25 +64,26 @@ interface Records {
 }
 
 const postBatchId = randomUUID()
-let home: OpenTestHouse
+let testApp: TestApp
 const people = new Map<Role, Person>()
 const records = new Map<string, Records>()
 
 beforeAll(async () => {
-  home = await openTestHouse(tree)
-  await home.house.app.listen({ port: 0, host: '127.0.0.1' })
+  testApp = await createTestApp(tree)
+  await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
   // Where only some of a role are let in (`access.only`), this one is among them: a member with a seat in the branch committee.
   const seated = randomUUID()
   const sits = { MEMBER: seated, GUEST: randomUUID() }
-  for (const role of roleNames) people.set(role, await home.signIn(role, 'own', role in sits ? { memberId: sits[role as 'MEMBER'] } : {}))
+  for (const role of roleNames)
+    people.set(role, await testApp.signIn(role, 'own', role in sits ? { memberId: sits[role as 'MEMBER'] } : {}))
   const seat = { role: '组织委员' as const, name: '-', from: '2024-01-01', until: null, source: 'ELECTED' as const }
-  await home.inside(async (ctx) => {
-    for (const person of people.values()) await plantImport(ctx, person, home.node('own'))
+  await testApp.inside(async (ctx) => {
+    for (const person of people.values()) await plantImport(ctx, person, testApp.node('own'))
     await ctx.query(sql`
       insert into identity.post_batch (id, node_id, title, state, proposer_id, proposer_name)
-      values (${postBatchId}, ${home.node('own').id}, '名册', 'PENDING', ${personOf('COMMITTEE_ADMIN').accountId}, '-')`)
+      values (${postBatchId}, ${testApp.node('own').id}, '名册', 'PENDING', ${personOf('COMMITTEE_ADMIN').accountId}, '-')`)
     for (const name of ['own', 'child']) {
-      const organisationId = home.node(name).id
+      const organisationId = testApp.node(name).id
       await ctx.query(
         sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on) values (${organisationId}, 1, '2024-01-01', '2099-01-01')`,
       )
@@ -90,9 +91,9 @@ beforeAll(async () => {
     }
   })
   for (const { name } of tree) {
-    const organisationId = home.node(name).id
-    const secretary = await home.signIn('BRANCH_SECRETARY', name)
-    const [memberId = ''] = await home.addMembers(name, 1)
+    const organisationId = testApp.node(name).id
+    const secretary = await testApp.signIn('BRANCH_SECRETARY', name)
+    const [memberId = ''] = await testApp.addMembers(name, 1)
     const gatheringId = randomUUID()
     const params = { organisationId, gatheringId }
     await secretary.call(meetings.putGathering, {
@@ -122,7 +123,7 @@ beforeAll(async () => {
       },
     })
     await secretary.call(putReview, { params: { organisationId, year: '2025' }, body: {} })
-    const admin = await home.signIn('COMMITTEE_ADMIN', name)
+    const admin = await testApp.signIn('COMMITTEE_ADMIN', name)
     const [kitId, kitFileId] = [randomUUID(), randomUUID()]
     await admin.call(files.putFile, { params: { fileId: kitFileId }, query: { name: 'b.pdf' }, body: Buffer.from('%PDF-1.4') })
     await admin.call(putKit, { params: { organisationId, kitId }, body: { month: '2026-11', title: '学习', fileIds: [kitFileId] } })
@@ -133,9 +134,9 @@ beforeAll(async () => {
       params: { organisationId, registrationId },
       body: { memberId, reason: 'WORK', destination: { areaCode: '530112', fixed: false }, outOn: '2026-01-05' },
     })
-    const { caseId, entryId } = await home.inside((ctx) => plantCase(ctx, home.house.services, home.node(name), fileId))
-    await home.inside((ctx) => plantReport(ctx, caseId))
-    const admissionId = await home.inside((ctx) => plantAdmission(ctx, home.house.services, home.node(name), memberId))
+    const { caseId, entryId } = await testApp.inside((ctx) => plantCase(ctx, testApp.app.services, testApp.node(name), fileId))
+    await testApp.inside((ctx) => plantReport(ctx, caseId))
+    const admissionId = await testApp.inside((ctx) => plantAdmission(ctx, testApp.app.services, testApp.node(name), memberId))
     const [itemId, batchId] = [randomUUID(), randomUUID()]
     const room = { name: '活动室', address: '村委会', seats: 30 }
     const rooms = { organisationId, register: 'rooms' }
@@ -147,7 +148,7 @@ beforeAll(async () => {
     })
     records.set(name, {
       // It assesses itself, so that one address serves the office, the expert and the unit.
-      ...(await home.inside((ctx) => plantAssessment(ctx, home.node(name), home.node(name), [personOf('EXPERT').accountId]))),
+      ...(await testApp.inside((ctx) => plantAssessment(ctx, testApp.node(name), testApp.node(name), [personOf('EXPERT').accountId]))),
       admissionId,
       itemId,
       batchId,
@@ -164,7 +165,7 @@ beforeAll(async () => {
   }
 })
 
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 const personOf = (role: Role): Person => {
   const person = people.get(role)
@@ -220,7 +221,7 @@ const queries: Record<string, Record<string, string>> = {
 async function knock(person: Person, operation: Operation, params: Record<string, string>): Promise<{ status: number; body: unknown }> {
   if (operation.stream === true) return knockAtStream(person, operation, params)
   // Only its uploader finds an import, so each person has their own (`plantImport`).
-  const ownImport: Record<string, string> = 'importId' in params && person !== home.stranger ? { importId: person.accountId } : {}
+  const ownImport: Record<string, string> = 'importId' in params && person !== testApp.stranger ? { importId: person.accountId } : {}
   return person.ask(operation, {
     params: { ...params, ...ownImport },
     query: (queries[operation.id] ?? {}) as never,
@@ -231,7 +232,7 @@ async function knock(person: Person, operation: Operation, params: Record<string
 
 /** A stream never ends by itself, so it is called over a real connection and left when the answer begins. */
 async function knockAtStream(person: Person, operation: Operation, params: Record<string, string>) {
-  const { port } = home.house.app.server.address() as AddressInfo
+  const { port } = testApp.app.http.server.address() as AddressInfo
   const path = operation.path.replaceAll(/:([A-Za-z]+)/g, (_all, name: string) => params[name] ?? '')
   const leave = new AbortController()
   const answer = await fetch(`http://127.0.0.1:${port}/api${path}`, { headers: person.headers, signal: leave.signal })
@@ -250,8 +251,8 @@ describe('every operation', () => {
     for (const operation of operations) {
       const { access } = operation
       for (const { role, relation, expected } of expectations(operation)) {
-        const params = addressed(operation, home.node(relation).id, records.get(relation))
-        const { status } = await knock(role === 'NOBODY' ? home.stranger : personOf(role), operation, params)
+        const params = addressed(operation, testApp.node(relation).id, records.get(relation))
+        const { status } = await knock(role === 'NOBODY' ? testApp.stranger : personOf(role), operation, params)
         const open = 'may' in access ? outcomeOf(status) : status === 401 || status === 403 ? (`${status}` as Outcome) : 'let in'
         cells += 1
         if (open !== expected || status === 500)
@@ -274,7 +275,7 @@ describe('every operation', () => {
       const nowhere = await knock(personOf(role), operation, addressed(operation, randomUUID(), undefined))
       expect(nowhere.status, operation.id).toBe(404)
       for (const relation of ['parent', 'sibling', 'other'] as const) {
-        const outside = await knock(personOf(role), operation, addressed(operation, home.node(relation).id, records.get(relation)))
+        const outside = await knock(personOf(role), operation, addressed(operation, testApp.node(relation).id, records.get(relation)))
         compared += 1
         if (JSON.stringify(outside) !== JSON.stringify(nowhere)) different.push(`${operation.id} at ${relation}`)
       }
@@ -298,8 +299,8 @@ describe('every operation', () => {
       if (role === undefined) continue
       for (const relation of ['parent', 'sibling', 'other'] as const) {
         const foreign = records.get(relation)
-        const address = { ...addressed(operation, home.node('own').id, undefined), ...pick(operation, foreign) }
-        const blank = addressed(operation, home.node('own').id, undefined)
+        const address = { ...addressed(operation, testApp.node('own').id, undefined), ...pick(operation, foreign) }
+        const blank = addressed(operation, testApp.node('own').id, undefined)
         const ask = (params: Record<string, string>) => personOf(role).ask(operation, { params: params, purpose: '核对' })
         const [found, missing] = [await ask(address), await ask(blank)]
         compared += 1
@@ -349,7 +350,7 @@ test('a role is expected to succeed exactly where it holds the permission', () =
 
 test('a member is told about by name only to those who may read members', async () => {
   const { memberId } = records.get('own') ?? { memberId: '' }
-  const params = { organisationId: home.node('own').id, memberId }
+  const params = { organisationId: testApp.node('own').id, memberId }
   expect(await personOf('BRANCH_SECRETARY').call(members.getMember, { params })).toMatchObject({ id: memberId })
   for (const role of ['MEMBER', 'SYSTEM_ADMIN', 'SECURITY_ADMIN', 'AUDITOR'] as const) {
     expect(await personOf(role).refusal(members.getMember, { params })).toMatchObject({ status: 403 })

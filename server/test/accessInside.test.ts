@@ -5,12 +5,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { z } from 'zod'
 import { innerOperations, intranetOperations } from '#contract/intranet'
 import { holds, roleNames } from '#contract/roles'
-import { openTestHouse, type OpenTestHouse } from '#test-app'
+import { createTestApp, type TestApp } from '#test-app'
 import { right, schemaOf } from './fuzzInputs.ts'
 
-let home: OpenTestHouse
-beforeAll(async () => void (home = await openTestHouse(undefined, { zone: 'intranet' })))
-afterAll(() => home.close())
+let testApp: TestApp
+beforeAll(async () => void (testApp = await createTestApp(undefined, { zone: 'intranet' })))
+afterAll(() => testApp.close())
 
 /** An address is checked before the caller is, so it must have its shape. */
 function fitting(schema: z.ZodType | undefined): Record<string, string> {
@@ -25,14 +25,14 @@ const addresses = new Map(innerOperations.map(({ id, params, query }) => [id, { 
 test('each is refused to every role its contract does not name, and to the others anywhere but at their own office', async () => {
   const wrong: string[] = []
   for (const role of [null, ...roleNames]) {
-    const person = role === null ? home.stranger : await home.signIn(role, '甲县委')
+    const person = role === null ? testApp.stranger : await testApp.signIn(role, '甲县委')
     for (const operation of innerOperations) {
       const { access, id, method, bodyType } = operation
       if (!('may' in access)) throw new Error(`${id} asks for no post`)
       const isNamed = role !== null && role in access.expect
       if (role !== null && holds(role, access.may, true) !== isNamed) wrong.push(`${id} misstates ${role}`)
       for (const place of isNamed ? ['甲县委', '省委', '乙县委', '甲镇党委'] : ['甲县委']) {
-        const params = { ...addresses.get(id)?.params, organisationId: home.node(place).id }
+        const params = { ...addresses.get(id)?.params, organisationId: testApp.node(place).id }
         const body = method === 'GET' || bodyType === 'bytes' ? {} : { body: { nothingOfTheKind: true } as never }
         const { status } = await person.ask(operation, { params, query: addresses.get(id)?.query as never, purpose: '核对', ...body })
         const isLetIn = status !== 401 && status !== 403

@@ -8,10 +8,10 @@ import { getGathering, notifyGathering, startGathering } from '#contract/party-l
 import { listMembers } from '#contract/directory/members'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { confirmGathering, putRecord } from '#contract/party-life/record'
-import { catchUp, type Context, type House, type Node, type Services, transact } from '#platform'
+import { catchUp, type Context, type App, type Node, type Services, transact } from '#platform'
 import { addMonths, checkCharacter, dayOf } from '#rules'
-import { agreed } from './approvals.ts'
-import { doAdded } from './passTime.ts'
+import { withApproval } from './approvals.ts'
+import { runQueuedJobs } from './passTime.ts'
 import { Person } from './person.ts'
 
 export type Admission = ReturnsOf<typeof contract.getAdmission>
@@ -19,7 +19,7 @@ type Answers = Record<string, unknown>
 
 /** Who acts. The recorder writes the records of meetings and the secretary confirms them. */
 export interface Admitting {
-  house: House
+  app: App
   branch: Node
   committee: Node
   secretary: Person
@@ -53,10 +53,10 @@ export async function apply(at: Admitting, ...said: Parameters<typeof applicatio
 }
 
 /** Whoever is no member yet signs in as a resident, with the number they left. */
-export const signInAsApplicant = ({ app, jobsPool, services: { identity } }: House, name: string, phone: string): Promise<Person> =>
+export const signInAsApplicant = ({ http, jobsPool, services: { identity } }: App, name: string, phone: string): Promise<Person> =>
   transact(jobsPool, async (ctx) => {
     const [accountId, deviceId] = [await identity.ensureAccount(ctx, { id: randomUUID(), name, phone, subjectId: null }), randomUUID()]
-    return new Person(app, {
+    return new Person(http, {
       accountId,
       deviceId,
       postId: '',
@@ -68,13 +68,13 @@ export const signInAsApplicant = ({ app, jobsPool, services: { identity } }: Hou
 /** Somebody of the roster goes on at their stage, as the committee confirms. */
 export function joinAt({ secretary, branch, admin }: Admitting, body: BodyIn<typeof contract.joinAdmission>): Promise<Admission> {
   const params = { organisationId: branch.id, admissionId: randomUUID() }
-  return agreed(admin, () => secretary.call(contract.joinAdmission, { params, body }))
+  return withApproval(admin, () => secretary.call(contract.joinAdmission, { params, body }))
 }
 
 /** What follows by itself from meetings, moves and deaths has followed. */
-export async function settleAdmissions(house: House): Promise<void> {
-  await catchUp(house.jobsPool, house.projections)
-  await doAdded(house, 'admission.follow')
+export async function settleAdmissions(app: App): Promise<void> {
+  await catchUp(app.jobsPool, app.projections)
+  await runQueuedJobs(app, 'admission.follow')
 }
 
 /** The step as the page sends it, from the post that is offered it: its form as it comes filled in, and these answers. */
@@ -156,7 +156,7 @@ export async function meetOn(at: Admitting, day: string, votes: readonly Vote[],
   const body = { ...written, minutes: '逐个讨论，逐个表决。', lateReason: '照纸质记录补录', version: called.version }
   const { version } = await recorder.call(putRecord, { params, body })
   await secretary.call(confirmGathering, { params, body: { version } })
-  await settleAdmissions(at.house)
+  await settleAdmissions(at.app)
   return { params, agenda }
 }
 

@@ -3,23 +3,23 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { me } from '#contract/portal/identity'
 import { listMembers } from '#contract/directory/members'
 import { getOrganisation } from '#contract/directory/organisations'
-import { openTestHouse, type OpenTestHouse } from './app.ts'
+import { createTestApp, type TestApp } from './app.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 
 beforeAll(async () => {
-  home = await openTestHouse()
+  testApp = await createTestApp()
 })
 
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 test('a secretary signs in at a branch and sees it and its members', async () => {
-  const branch = home.node('甲村党支部')
-  await home.addMembers(branch, 3)
-  const secretary = await home.signIn('BRANCH_SECRETARY', branch, { name: '李书记' })
+  const branch = testApp.node('甲村党支部')
+  await testApp.addMembers(branch, 3)
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李书记' })
   expect(await secretary.call(me)).toMatchObject({ name: '李书记', posts: [{ role: 'BRANCH_SECRETARY', organisationId: branch.id }] })
   expect(await secretary.call(listMembers, { params: { organisationId: branch.id }, query: {} })).toMatchObject({ total: 3, full: 3 })
-  const other = { params: { organisationId: home.node('丙村党支部').id }, query: {} }
+  const other = { params: { organisationId: testApp.node('丙村党支部').id }, query: {} }
   expect(await secretary.refusal(getOrganisation, other)).toMatchObject({ status: 404, code: 'NOT_FOUND' })
-  expect(await home.stranger.refusal(getOrganisation, other)).toMatchObject({ status: 401, code: 'NOT_SIGNED_IN' })
+  expect(await testApp.stranger.refusal(getOrganisation, other)).toMatchObject({ status: 401, code: 'NOT_SIGNED_IN' })
 })

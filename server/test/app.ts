@@ -1,6 +1,6 @@
 /**
  * A house for each test file: its own database, copied from the migrated template in a fraction of a second.
- * `house` gives the bare database; `openTestHouse` opens the whole house on it, with a small tree of organisations,
+ * `createTestDatabase` gives the bare database; `createTestApp` opens the whole house on it, with a small tree of organisations,
  * and lets people sign in.
  */
 import { randomBytes } from 'node:crypto'
@@ -12,30 +12,30 @@ import { findPlaces } from '#modules/directory/agencies'
 import {
   catchUp,
   type Context,
-  type House,
-  type HouseOptions,
+  type App,
+  type AppOptions,
   keyFileOf,
   migrate,
   migrationFolders,
   type Node,
-  openHouse,
+  createApp,
   readSecrets,
   setClock,
   transact,
 } from '#platform'
-import { partsOf } from '../zoneModules.ts'
+import { loadZone } from '../zoneModules.ts'
 import { asFiles, databaseUrl, onServer } from './database.ts'
 import { registerMembers } from './membership.ts'
 import { passTime } from './passTime.ts'
 import { Person, type SignIn, signInAs } from './person.ts'
-import { assertTrue } from './projectionConsistency.ts'
-import { plantTree, type Planted, smallTree } from './tree.ts'
+import { assertProjectionsConsistent } from './projectionConsistency.ts'
+import { plantTree, type TestOrganisation, smallTree } from './tree.ts'
 
 export { copyDatabase, databaseUrl, onServer, othersEnded } from './database.ts'
 export type { Person, Problem } from './person.ts'
-export type { Planted } from './tree.ts'
+export type { TestOrganisation } from './tree.ts'
 
-export interface TestHouse {
+export interface TestDatabase {
   /** Connection of the owner of a database that holds the migrated tables and no rows. */
   url: string
   /** Drops the database, with whoever is still connected. */
@@ -43,22 +43,24 @@ export interface TestHouse {
 }
 
 /** Opens a database. Call it in `beforeAll`, and `close` in `afterAll`. */
-export async function house(zone: HouseOptions['zone'] = 'extranet'): Promise<TestHouse> {
+export async function createTestDatabase(zone: AppOptions['zone'] = 'extranet'): Promise<TestDatabase> {
   const admin = inject('adminUrl')
   const name = `test_${randomBytes(6).toString('hex')}`
   await onServer(admin, `create database ${name} template ${inject('template')} ${asFiles}`)
-  if (zone === 'intranet') await migrate(databaseUrl(admin, name), migrationFolders((await partsOf(zone)).modules))
+  if (zone === 'intranet') await migrate(databaseUrl(admin, name), migrationFolders((await loadZone(zone)).modules))
   return {
     url: databaseUrl(admin, name),
     close: () => onServer(admin, `drop database if exists ${name} with (force)`),
   }
 }
 
-export interface OpenTestHouse {
+export interface TestApp {
   url: string
   /** With its keys and files, and in place of the machine's memory. */
   dataDir: string
-  house: House
+  app: App
+  /** @deprecated Use `app`. */
+  house: App
   /** An organisation of the tree by its name. */
   node(name: string): Node
   /** Runs work as the system in one transaction, outside row-level security. */
@@ -78,7 +80,7 @@ export interface OpenTestHouse {
   /** Daily digests the house sent. */
   digests: { accountId: string; titles: string[] }[]
   /** Another process of the same platform, on a machine with a memory of its own. Close it before the house. */
-  openBeside(memoryDir: string): Promise<House>
+  openBeside(memoryDir: string): Promise<App>
   close(): Promise<void>
 }
 
@@ -89,17 +91,17 @@ export interface OpenTestHouse {
  * 省委 › 乙县委 › 乙镇党委 › 丙村党支部
  * @param options other gateways, proxies or sizes than a test house has; `spoilt`: the tests write into the tables themselves, so nothing need add up
  */
-export async function openTestHouse(
-  tree: readonly Planted[] = smallTree,
-  options: Partial<HouseOptions> & { spoilt?: true } = {},
-): Promise<OpenTestHouse> {
-  const place = await house(options.zone)
-  const { modules, operations } = await partsOf(options.zone ?? 'extranet')
+export async function createTestApp(
+  tree: readonly TestOrganisation[] = smallTree,
+  options: Partial<AppOptions> & { spoilt?: true } = {},
+): Promise<TestApp> {
+  const place = await createTestDatabase(options.zone)
+  const { modules, operations } = await loadZone(options.zone ?? 'extranet')
   const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-house-'))
-  const messages: OpenTestHouse['messages'] = []
-  const digests: OpenTestHouse['digests'] = []
+  const messages: TestApp['messages'] = []
+  const digests: TestApp['digests'] = []
   const openBeside = (memoryDir: string) =>
-    openHouse({
+    createApp({
       url: place.url,
       dataDir,
       memoryDir,
@@ -130,11 +132,12 @@ export async function openTestHouse(
     if (found === undefined) throw new Error(`no ${name} in the tree`)
     return found
   }
-  const signIn: OpenTestHouse['signIn'] = (role, at, more = {}) =>
+  const signIn: TestApp['signIn'] = (role, at, more = {}) =>
     signInAs(opened, { role, node: typeof at === 'string' ? node(at) : at, ...more })
   return {
     url: place.url,
     dataDir,
+    app: opened,
     house: opened,
     node,
     inside,
@@ -152,7 +155,7 @@ export async function openTestHouse(
     async close() {
       try {
         // On the day to which the test let time pass. The intranet keeps no counters.
-        if (options.spoilt !== true && options.zone !== 'intranet') await assertTrue(opened)
+        if (options.spoilt !== true && options.zone !== 'intranet') await assertProjectionsConsistent(opened)
       } finally {
         setClock(process.env['CLOCK'])
         await opened.close()
@@ -162,3 +165,14 @@ export async function openTestHouse(
     },
   }
 }
+
+/** @public @deprecated Use `createTestDatabase`. */
+export { createTestDatabase as house }
+/** @public @deprecated Use `createTestApp`. */
+export { createTestApp as openTestHouse }
+/** @public @deprecated Use `TestApp`. */
+export type { TestApp as OpenTestHouse }
+/** @public @deprecated Use `TestOrganisation`. */
+export type { TestOrganisation as Planted } from './tree.ts'
+/** @public @deprecated Use `TestDatabase`. */
+export type { TestDatabase as TestHouse }

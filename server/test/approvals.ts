@@ -3,7 +3,7 @@ import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import type { Person } from './person.ts'
 
 /** @param attempt asks for it, and again afterwards: the same request is the same record once */
-export async function agreed<T>(other: Person, attempt: () => Promise<T>): Promise<T> {
+export async function withApproval<T>(other: Person, attempt: () => Promise<T>): Promise<T> {
   try {
     return await attempt()
   } catch (error) {

@@ -6,12 +6,14 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { platformTables } from '#platform'
 import { modules } from '../intranet.ts'
-import { filesBelow, type Import, importsOf, rings } from './importGraph.ts'
+import { filesBelow, type Import, importsOf, findCycles } from './importGraph.ts'
 import published from './migrations.json' with { type: 'json' }
 
-const home = fileURLToPath(new URL('../..', import.meta.url))
-const files = ['rules', 'procedures', 'pass', 'witness', 'contract', 'server', 'web', 'bench'].flatMap((folder) => filesBelow(home, folder))
-const imports = importsOf(home, files)
+const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
+const files = ['rules', 'procedures', 'pass', 'witness', 'contract', 'server', 'web', 'bench'].flatMap((folder) =>
+  filesBelow(projectRoot, folder),
+)
+const imports = importsOf(projectRoot, files)
 const order = modules.map((m) => m.name)
 /** The groups of `server/modules`, lowest first. A module imports from its own group and from lower ones. */
 const groups = ['directory', 'core', 'public-services', 'party-life', 'portal', 'membership', 'appraisal', 'administration', 'intranet']
@@ -127,8 +129,8 @@ describe('the import graph', () => {
     expect([...seen]).toEqual(
       expect.arrayContaining(['contract', 'rules', 'pass', 'platform', 'server', 'web', ...order.map((name) => `#${name}`)]),
     )
-    const onDisk = groups.flatMap((group) => readdirSync(join(home, 'server/modules', group)))
-    expect(readdirSync(join(home, 'server/modules')).sort()).toEqual(groups.toSorted())
+    const onDisk = groups.flatMap((group) => readdirSync(join(projectRoot, 'server/modules', group)))
+    expect(readdirSync(join(projectRoot, 'server/modules')).sort()).toEqual(groups.toSorted())
     expect(onDisk.sort()).toEqual([...order].sort())
     expect(imports.some((i) => i.to === 'server/platform/index.ts')).toBe(true)
   })
@@ -158,13 +160,13 @@ describe('the import graph', () => {
   })
 
   test('every door named in package.json opens', () => {
-    const { imports: doors } = JSON.parse(readFileSync(join(home, 'package.json'), 'utf8')) as { imports: Record<string, string> }
+    const { imports: doors } = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8')) as { imports: Record<string, string> }
     const closed = Object.entries(doors).filter(([name, path]) => !name.endsWith('/*') && !files.includes(path.slice(2)))
     expect(closed).toEqual([])
   })
 
   test('has no rings, counting types', () => {
-    expect(rings(imports).map((ring) => ring.join(' → '))).toEqual([])
+    expect(findCycles(imports).map((ring) => ring.join(' → '))).toEqual([])
   })
 })
 
@@ -175,17 +177,19 @@ test('whatever is slow says that it stands outside transactions, and every test 
   const importing = imports.filter(
     ({ from, to, specifier }) => from.startsWith('server/') && !isTest(from) && to !== 'nowhere' && slow.includes(specifier),
   )
-  const fetching = filesBelow(home, 'server').filter((path) => !isTest(path) && /\bfetch\(/.test(readFileSync(join(home, path), 'utf8')))
+  const fetching = filesBelow(projectRoot, 'server').filter(
+    (path) => !isTest(path) && /\bfetch\(/.test(readFileSync(join(projectRoot, path), 'utf8')),
+  )
   const places = new Set([...importing.map(({ from }) => from), ...fetching])
   expect(places.size).toBeGreaterThan(5)
-  expect([...places].filter((path) => !readFileSync(join(home, path), 'utf8').includes('outsideTransactions('))).toEqual([])
+  expect([...places].filter((path) => !readFileSync(join(projectRoot, path), 'utf8').includes('assertNoTransaction('))).toEqual([])
 })
 
 test('SQL asks the clock of the house what time it is', () => {
-  const asked = filesBelow(home, 'server')
+  const asked = filesBelow(projectRoot, 'server')
     .filter((path) => !isTest(path))
     .flatMap((path) =>
-      readFileSync(join(home, path), 'utf8')
+      readFileSync(join(projectRoot, path), 'utf8')
         .split('\n')
         .flatMap((line, i) =>
           /(?<![\w.])(now\(\)|(clock|statement)_timestamp\(\)|current_(date|time))/.test(line) ? [`${path}:${i + 1}`] : [],
@@ -238,13 +242,13 @@ function wordsOf(text: string): string[] {
 describe('the platform', () => {
   // Its tests may speak of the field: they try it in the whole house.
   const everything = ['server/platform', 'server/video']
-    .flatMap((folder) => filesBelow(home, folder, new Set(['.ts', '.sql', '.md', '.json', '.html', '.css'])))
+    .flatMap((folder) => filesBelow(projectRoot, folder, new Set(['.ts', '.sql', '.md', '.json', '.html', '.css'])))
     .filter((path) => !isTest(path))
 
   test('has not one word of the field, comments included', () => {
     expect(everything.length).toBeGreaterThan(10)
     const wrong = everything.flatMap((path) =>
-      readFileSync(join(home, path), 'utf8')
+      readFileSync(join(projectRoot, path), 'utf8')
         .split('\n')
         .flatMap((line, i) => {
           const word = fieldCharacters.exec(line)?.[0] ?? wordsOf(line).find((w) => fieldWords.has(w))
@@ -268,12 +272,12 @@ describe('the platform', () => {
 /** Migrations by their path, in the order in which they are applied. */
 const migrations = ['server/platform', ...order.map(folderOf)].flatMap((owner) => {
   const folder = `${owner}/migrations`
-  const all = existsSync(join(home, folder)) ? readdirSync(join(home, folder)) : []
+  const all = existsSync(join(projectRoot, folder)) ? readdirSync(join(projectRoot, folder)) : []
   return all.toSorted().map((file) => `${folder}/${file}`)
 })
 
 test('every table that a migration makes has its place declared, and a distributed one carries its column in the key', () => {
-  const text = migrations.map((file) => readFileSync(join(home, file), 'utf8').replaceAll(/--.*$/gm, '')).join('\n')
+  const text = migrations.map((file) => readFileSync(join(projectRoot, file), 'utf8').replaceAll(/--.*$/gm, '')).join('\n')
   const dropped = new Set([...text.matchAll(/^drop table (?:if exists )?([\w.]+)/gm)].map(([, name]) => name))
   const made = [...text.matchAll(/^create (?:unlogged )?table ([\w.]+) \(\n([\s\S]*?)^\)/gm)].filter(([, name]) => !dropped.has(name))
   const placed = new Map([...platformTables, ...modules.flatMap((module) => module.tables)].map((table) => [table.table, table]))
@@ -292,7 +296,7 @@ test('every table that a migration makes has its place declared, and a distribut
 // Was: a migration that installations had applied was edited, and none of them started again.
 test('a migration that was published stays as it is', () => {
   const now = migrations.map((file) => {
-    const hash = createHash('sha256').update(readFileSync(join(home, file)))
+    const hash = createHash('sha256').update(readFileSync(join(projectRoot, file)))
     return `${file.replace(/^server\/(modules\/[^/]+\/)?/, '').replace('migrations/', '')} ${hash.digest('hex').slice(0, 12)}`
   })
   expect(

@@ -6,7 +6,7 @@ import type { BodyOf } from '#contract/operation'
 import { getOrganisation, putBasics, putChange } from '#contract/directory/organisations'
 import { getGovernance } from '#contract/portal/overview'
 import { listShown } from '#contract/core/publicCases'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { findNode, type Kind } from '#modules/directory/organisations'
 import type { Node } from '#platform'
 import { addDays, dayOf } from '#rules'
@@ -16,16 +16,16 @@ import { city, community, report, township } from './reporting.ts'
 type Creation = Extract<BodyOf<typeof putChange>['change'], { kind: 'CREATE' }>
 
 export interface Installation {
-  app: OpenTestHouse
+  app: TestApp
   top: Node
   /** The organisation department of the top organisation. */
   department: Person
 }
 
 export async function openInstallation(kind: Kind, county: string): Promise<Installation> {
-  const app = await openTestHouse([{ name: '最上级', kind, above: null, county }])
-  await fillOffices(app)
-  return { app, top: app.node('最上级'), department: await app.signIn('ORG_DEPARTMENT', '最上级') }
+  const testApp = await createTestApp([{ name: '最上级', kind, above: null, county }])
+  await fillOffices(testApp)
+  return { app: testApp, top: testApp.node('最上级'), department: await testApp.signIn('ORG_DEPARTMENT', '最上级') }
 }
 
 export async function getNode({ app }: Installation, id: string): Promise<Node> {

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import pg from 'pg'
 import type { z } from 'zod'
 import type { Scheme } from '#contract/appraisal/assessments'
-import type { OpenTestHouse } from '#test-app'
+import type { TestApp } from '#test-app'
 import { type Context, insert, type Node } from '#platform'
 import { modules } from '../modules.ts'
 
@@ -42,7 +42,7 @@ export const walledTables = modules
   .flatMap(({ table, open }) => (open === undefined ? [table.slice('assessments.'.length)] : []))
 
 /** The walled tables of which the web side is shown a row. @param scope a path; without, nothing is set */
-export async function tablesShownIn({ url }: OpenTestHouse, scope?: string): Promise<string[]> {
+export async function tablesShownIn({ url }: TestApp, scope?: string): Promise<string[]> {
   const options = `-c role=yigongli_app${scope === undefined ? '' : ` -c app.scope=${scope}`}`
   const client = new pg.Client({ connectionString: url, options })
   await client.connect()

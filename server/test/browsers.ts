@@ -13,7 +13,7 @@ import { API } from 'typescript/unstable/sync'
 import { oldest, oldestNames } from '../../web/browsers.ts'
 import { importsOf } from './importGraph.ts'
 
-const home = fileURLToPath(new URL('../..', import.meta.url))
+const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 const faces = ['mobile', 'console', 'screen', 'verify']
 const starts = [...faces.map((face) => `web/${face}/main.tsx`), 'web/mobile/sw.ts', 'web/shared/sw.ts']
 const browsers = [
@@ -61,7 +61,7 @@ function reachedFrom(start: string): { files: Set<string>; brought: Set<string> 
   const files = new Set([start])
   const brought = new Set<string>()
   for (const file of files) {
-    for (const { to, specifier } of importsOf(home, [file])) {
+    for (const { to, specifier } of importsOf(projectRoot, [file])) {
       if (to !== undefined && /\.tsx?$/.test(to)) files.add(to)
       const polyfill = /^core-js\/modules\/es\.([a-z]+)\.([a-z-]+)$/.exec(specifier)
       if (polyfill !== null) brought.add(`${polyfill[1]}.${polyfill[2]?.replaceAll('-', '')}`)
@@ -70,13 +70,13 @@ function reachedFrom(start: string): { files: Set<string>; brought: Set<string> 
   return { files, brought }
 }
 
-const typescript = new API({ cwd: home })
-const [project] = typescript.updateSnapshot({ openProjects: [join(home, 'tsconfig.json')] }).getProjects()
+const typescript = new API({ cwd: projectRoot })
+const [project] = typescript.updateSnapshot({ openProjects: [join(projectRoot, 'tsconfig.json')] }).getProjects()
 if (project === undefined) throw new Error('tsconfig.json was not read')
 
 /** What a file uses that is late somewhere and that it does not ask for first: the part, its line, and where it is late. */
 function lateParts(file: string): { part: string; line: number; where: string }[] {
-  const path = join(home, file)
+  const path = join(projectRoot, file)
   const text = readFileSync(path, 'utf8')
   const found: { name: string; start: number }[] = []
   new Visitor({ Identifier: ({ name, start }) => void (suspicious.has(name) && found.push({ name, start })) }).visit(
@@ -111,7 +111,7 @@ for (const start of starts) {
 }
 typescript.close()
 for (const file of ['README.md', 'README.zh-CN.md']) {
-  const text = readFileSync(join(home, file), 'utf8')
+  const text = readFileSync(join(projectRoot, file), 'utf8')
   for (const name of oldestNames) if (!text.includes(name)) wrong.add(`${file} does not name ${name}`)
 }
 if (wrong.size > 0) {

@@ -5,7 +5,7 @@
 import fc from 'fast-check'
 import { expect } from 'vitest'
 import { followCase } from '#contract/core/cases'
-import type { OpenTestHouse } from '#test-app'
+import type { TestApp } from '#test-app'
 import { sql } from '#platform'
 import { addDays, checkCharacter, dayOf } from '#rules'
 import type { Application, Opening } from '../../web/console/core/cases/counter/taking.ts'
@@ -121,26 +121,26 @@ export class History {
   }
 
   /** All three have a network at once. */
-  async end(place: OpenTestHouse): Promise<void> {
+  async end(testApp: TestApp): Promise<void> {
     await Promise.all(
       this.#counters.map(async ({ device }) => {
         while ((await device.waiting()).length > 0) await device.connect([], 0, 0)
       }),
     )
-    await this.#judge(place).catch((error: unknown) => {
+    await this.#judge(testApp).catch((error: unknown) => {
       throw new Error(`${String(error)} in ${JSON.stringify(this.#told)}`, { cause: error })
     })
   }
 
-  async #judge(place: OpenTestHouse): Promise<void> {
+  async #judge(testApp: TestApp): Promise<void> {
     const told = this.#counters.flatMap(({ device }) => device.told)
     const refused = told.filter(({ receipt }) => receipt.outcome === 'REFUSED').map(({ act }) => act.id)
     expect(
       refused.filter((id) => !this.#issued.has(id)),
       'openings that were refused',
     ).toEqual([])
-    const hashes = this.#people.map(({ identityNumber }) => place.house.services.secrets.lookup('identity', identityNumber))
-    const { cases, slips } = await place.inside(async (ctx) => ({
+    const hashes = this.#people.map(({ identityNumber }) => testApp.app.services.secrets.lookup('identity', identityNumber))
+    const { cases, slips } = await testApp.inside(async (ctx) => ({
       cases: await ctx.query(sql<{ id: string; number: string }>`
         select k.id, k.number from cases.concerned c join cases.case k on k.county = c.county and k.id = c.case_id where c.identity_hash = any(${hashes}::bytea[])`),
       slips: await ctx.query(sql<{ id: string; number: string }>`
@@ -152,7 +152,7 @@ export class History {
       const { params, body, on, same } = paper
       // Whoever got no number is told the one under which it arrived.
       const number = body.number ?? [...slips, ...cases].find(({ id }) => id === params.caseId)?.number ?? ''
-      const whole = await place.stranger.call(followCase, { params: { number }, secret: body.secret ?? '', from: homeOf(seen.receipts) })
+      const whole = await testApp.stranger.call(followCase, { params: { number }, secret: body.secret ?? '', from: homeOf(seen.receipts) })
       const { person, account } = body.answers as { person: { name: string }; account?: string }
       expect(whole.entries[0]?.answers, 'the receipt leads to what was applied for').toMatchObject({
         person: { name: person.name },

@@ -7,7 +7,7 @@ import fc from 'fast-check'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
 import { putLease } from '#contract/core/counter'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { drawNumber } from '#modules/core/cases'
 import { setClock, sql } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
@@ -20,18 +20,18 @@ const histories = Number(process.env['HISTORIES'] ?? 30)
 const seed = fc.readConfigureGlobal().seed ?? Math.trunc(Math.random() * 0x7fffffff)
 const [town, village, elsewhere] = ['532530102000', '532530102201', '532301000000']
 
-let place: OpenTestHouse
+let testApp: TestApp
 let centre: Desk
 let station: Desk
 
 beforeAll(async () => {
   // Following 10,000 histories with every projection would take longer than living them.
-  place = await openTestHouse(undefined, histories > 1000 ? { spoilt: true } : {})
-  await fillOffices(place)
-  centre = await deskAt(place, '罗窗口', town)
-  station = await deskAt(place, '盘代办', village)
+  testApp = await createTestApp(undefined, histories > 1000 ? { spoilt: true } : {})
+  await fillOffices(testApp)
+  centre = await deskAt(testApp, '罗窗口', town)
+  station = await deskAt(testApp, '盘代办', village)
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const secret = 'ABCDEFGH23'
 const leasing = ({ organisationId }: Desk, leaseId = randomUUID()) => ({ params: { organisationId, leaseId }, body: { count: 5 } })
@@ -44,16 +44,16 @@ const own = (body: Application) => ({ params: { caseId: randomUUID() }, body })
 const daysAgo = (n: number) => new Date(Date.now() - n * 86_400_000)
 
 async function phoneOf({ accountId }: Person): Promise<string> {
-  const { sealed } = await place.inside((ctx) =>
+  const { sealed } = await testApp.inside((ctx) =>
     ctx.get(sql<{ sealed: Buffer }>`select phone_sealed as sealed from platform.account where id = ${accountId}`),
   )
-  return place.house.services.secrets.open(sealed)
+  return testApp.app.services.secrets.open(sealed)
 }
 
 test('a number that a case bears is not drawn again', async () => {
   const { number, county, openedOn } = await opens(centre, subsidy(somebody(), village))
   const draws = [Number(number.slice(10)), 7]
-  expect(await place.inside((ctx) => drawNumber(ctx, county, openedOn, () => draws.shift() ?? 0))).toBe(`${number.slice(0, 10)}0000007`)
+  expect(await testApp.inside((ctx) => drawNumber(ctx, county, openedOn, () => draws.shift() ?? 0))).toBe(`${number.slice(0, 10)}0000007`)
 })
 
 test('a lease that is asked for again is the same, and its numbers are good at its own office alone', async () => {
@@ -98,7 +98,7 @@ test('the same application at a second station is the first case: its clerk is t
 })
 
 test('telephone and counter are one case where the telephone is their own; a stranger with their identity number neither reads nor stops it', async () => {
-  const [resident, stranger] = [await place.signIn('MEMBER', '甲村党支部'), await place.signIn('MEMBER', '乙村党支部')]
+  const [resident, stranger] = [await testApp.signIn('MEMBER', '甲村党支部'), await testApp.signIn('MEMBER', '乙村党支部')]
   const phone = await phoneOf(resident)
   const [before, after, stolen] = [0, 1, 2].map(() => subsidy(somebody(phone), village)) as [Application, Application, Application]
   const sent = await resident.call(contract.openMyCase, own(before))
@@ -132,16 +132,16 @@ test(`${histories} histories of three counters converge (SEED=${seed})`, { timeo
     // In every other wave the third lies in another county than those who come there.
     const isAbroad = from % (2 * wave) === 0
     const desks = [
-      { ...(await deskAt(place, '罗窗口', town)), area: village },
-      { ...(await deskAt(place, '盘代办', village)), area: village },
-      { ...(await deskAt(place, '起窗口', isAbroad ? elsewhere : '532530102202')), area: town, isAbroad },
+      { ...(await deskAt(testApp, '罗窗口', town)), area: village },
+      { ...(await deskAt(testApp, '盘代办', village)), area: village },
+      { ...(await deskAt(testApp, '起窗口', isAbroad ? elsewhere : '532530102202')), area: town, isAbroad },
     ]
     const lived = told.slice(from, from + wave).map((one) => new History(one, desks))
     for (let day = 0; day < days; day += 1) {
       morning(day)
       await inLanes(lived, (one) => one.live(day))
     }
-    await inLanes(lived, (one) => one.end(place))
+    await inLanes(lived, (one) => one.end(testApp))
     if (from % 500 === 400) console.log(`${from + wave} histories, ${new Date(performance.now() - began).toISOString().slice(11, 19)}`)
   }
   console.log(`${histories} histories in ${((performance.now() - began) / 1000).toFixed(0)} s, SEED=${seed}: ${JSON.stringify(seen)}`)

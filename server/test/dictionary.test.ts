@@ -2,11 +2,11 @@
 import { readFile } from 'node:fs/promises'
 import pg from 'pg'
 import { expect, test } from 'vitest'
-import { house } from '#test-app'
+import { createTestDatabase } from '#test-app'
 import { dictionaryFile, readTables, type Table, write } from './dictionary.ts'
 
 async function tables(): Promise<Table[]> {
-  const place = await house('intranet')
+  const place = await createTestDatabase('intranet')
   const client = new pg.Client({ connectionString: place.url })
   await client.connect()
   try {

@@ -2,12 +2,12 @@
 import { randomUUID } from 'node:crypto'
 import * as exchange from '#contract/core/exchange'
 import { type Operation, placeOf } from '#contract/operation'
-import type { OpenTestHouse, Person } from '#test-app'
-import { doPortion, type Node, sql } from '#platform'
+import type { TestApp, Person } from '#test-app'
+import { runJobBatch, type Node, sql } from '#platform'
 import { enterItems } from '#modules/core/exchange'
 
 /** A test house, or the stage of a story. */
-interface Home extends Pick<OpenTestHouse, 'house' | 'inside'> {
+interface Home extends Pick<TestApp, 'app' | 'inside'> {
   signIn(role: 'EXCHANGE_OFFICER', at: Node, more: { name: string }): Promise<Person>
 }
 
@@ -62,7 +62,7 @@ export async function pair(outer: Home, inner: Home): Promise<void> {
 /** The file of a package, or without one a receipt. */
 export async function download(home: Home, person: Person, packageId?: string): Promise<Buffer> {
   const operation: Operation = packageId === undefined ? exchange.getReceiptFile : exchange.getPackageFile
-  const answer = await home.house.app.inject({ url: placeOf(operation).replace(':packageId', packageId ?? ''), headers: person.headers })
+  const answer = await home.app.http.inject({ url: placeOf(operation).replace(':packageId', packageId ?? ''), headers: person.headers })
   if (answer.statusCode !== 200) throw new Error(`${operation.id} was refused: ${answer.body}`)
   return answer.rawPayload
 }
@@ -76,8 +76,8 @@ export async function approved({ maker, approver }: { maker: Person; approver: P
   return params.packageId
 }
 
-export async function enterAll({ house }: Home): Promise<void> {
-  while ((await doPortion(house.jobsPool, enterItems(house.services))) === 'again');
+export async function enterAll({ app }: Home): Promise<void> {
+  while ((await runJobBatch(app.jobsPool, enterItems(app.services))) === 'again');
 }
 
 /** Everything that waits is packed, approved, downloaded, imported and entered. @throws Error when a file or an item is refused */

@@ -5,7 +5,7 @@ import { getGathering, notifyGathering, putGathering, startGathering } from '#co
 import { putRegistration, takeIn, takeStep } from '#contract/party-life/floating'
 import { bindPass, getPassTrust, rotateIssuerKey } from '#contract/party-life/passes'
 import { confirmGathering, putRecord } from '#contract/party-life/record'
-import type { OpenTestHouse, Person } from '#test-app'
+import type { TestApp, Person } from '#test-app'
 import { fromBase45, openTrust, present, type Trust } from '#pass'
 import { addDays, dayOf } from '#rules'
 import { earlierToday } from './gathering.ts'
@@ -39,24 +39,24 @@ export interface Story {
   hostMemberId: string
 }
 
-export async function openStory(place: OpenTestHouse): Promise<Story> {
-  const [memberId = ''] = await place.addMembers('甲村党支部', 1)
-  const [hostMemberId = ''] = await place.addMembers('丙村党支部', 2)
+export async function openStory(testApp: TestApp): Promise<Story> {
+  const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
+  const [hostMemberId = ''] = await testApp.addMembers('丙村党支部', 2)
   const story = {
-    secretary: await place.signIn('BRANCH_SECRETARY', '甲村党支部'),
-    committee: await place.signIn('COMMITTEE_ADMIN', '甲镇党委'),
-    department: await place.signIn('ORG_DEPARTMENT', '甲县委'),
-    hostCommittee: await place.signIn('COMMITTEE_ADMIN', '乙镇党委'),
-    hostBranch: await place.signIn('BRANCH_SECRETARY', '丙村党支部'),
-    hostRecorder: await place.signIn('RECORDER', '丙村党支部'),
-    member: await place.signIn('MEMBER', '甲村党支部', { memberId }),
+    secretary: await testApp.signIn('BRANCH_SECRETARY', '甲村党支部'),
+    committee: await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委'),
+    department: await testApp.signIn('ORG_DEPARTMENT', '甲县委'),
+    hostCommittee: await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委'),
+    hostBranch: await testApp.signIn('BRANCH_SECRETARY', '丙村党支部'),
+    hostRecorder: await testApp.signIn('RECORDER', '丙村党支部'),
+    member: await testApp.signIn('MEMBER', '甲村党支部', { memberId }),
     memberId,
     hostMemberId,
-    home: place.node('甲村党支部').id,
-    host: place.node('乙镇党委').id,
-    branch: place.node('丙村党支部').id,
+    home: testApp.node('甲村党支部').id,
+    host: testApp.node('乙镇党委').id,
+    branch: testApp.node('丙村党支部').id,
   }
-  await story.department.call(rotateIssuerKey, { params: { organisationId: place.node('甲镇党委').id, keyId: randomUUID() } })
+  await story.department.call(rotateIssuerKey, { params: { organisationId: testApp.node('甲镇党委').id, keyId: randomUUID() } })
   return story
 }
 
@@ -78,18 +78,18 @@ export async function registered({ secretary, home }: Story, memberId: string, m
 
 /** What 甲镇党委 decides on a pass: to issue it, to let it rest, to take it back. */
 export const deciding = (
-  place: OpenTestHouse,
+  testApp: TestApp,
   registrationId: string,
   action: 'ISSUE' | 'SUSPEND' | 'RESUME' | 'REVOKE',
   on = action === 'ISSUE' ? ago(30) : today,
 ) => ({
-  params: { organisationId: place.node('甲镇党委').id, registrationId, stepId: randomUUID() },
+  params: { organisationId: testApp.node('甲镇党委').id, registrationId, stepId: randomUUID() },
   body: { action, on, note: '核对' },
 })
 
 /** @returns the id of the pass */
-export async function issued(place: OpenTestHouse, { committee }: Story, registrationId: string, issuedOn = ago(30)): Promise<string> {
-  const step = deciding(place, registrationId, 'ISSUE', issuedOn)
+export async function issued(testApp: TestApp, { committee }: Story, registrationId: string, issuedOn = ago(30)): Promise<string> {
+  const step = deciding(testApp, registrationId, 'ISSUE', issuedOn)
   await committee.call(takeStep, step)
   return step.params.stepId
 }
@@ -153,7 +153,7 @@ export async function confirmed({ hostBranch, hostRecorder, branch, hostMemberId
 }
 
 /** The bundle as a verifier gets it. */
-export async function trustOf(place: OpenTestHouse): Promise<Trust> {
-  const answer = await place.stranger.ask(getPassTrust, {})
+export async function trustOf(testApp: TestApp): Promise<Trust> {
+  const answer = await testApp.stranger.ask(getPassTrust, {})
   return openTrust(answer.body as Uint8Array)
 }

@@ -15,7 +15,7 @@ import { innerOperations } from '#contract/intranet'
 import { filesBelow } from './importGraph.ts'
 
 const operations = [...outer, ...innerOperations]
-const home = fileURLToPath(new URL('../..', import.meta.url))
+const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 
 /** Whole words, after names are taken apart; several words in a row are one thing. */
 const forbiddenWords = [
@@ -113,7 +113,7 @@ const judge = (names: Iterable<readonly [where: string, name: string]>): string[
 
 test('in no table and no column', () => {
   // The dictionary is as the database is: a test of its own compares them.
-  const names = readFileSync(join(home, 'docs/data-dictionary.md'), 'utf8')
+  const names = readFileSync(join(projectRoot, 'docs/data-dictionary.md'), 'utf8')
     .split('\n## ')
     .slice(1)
     .flatMap((table) => {
@@ -144,15 +144,17 @@ test('in nothing the contract takes or gives, and in no operation', () => {
 })
 
 test('in no event', () => {
-  const types = filesBelow(home, 'server/modules').flatMap((path) =>
-    [...readFileSync(join(home, path), 'utf8').matchAll(/'([a-z]+\.[a-z]+\.[a-zA-Z]+)'/g)].map((match) => [path, match[1] ?? ''] as const),
+  const types = filesBelow(projectRoot, 'server/modules').flatMap((path) =>
+    [...readFileSync(join(projectRoot, path), 'utf8').matchAll(/'([a-z]+\.[a-z]+\.[a-zA-Z]+)'/g)].map(
+      (match) => [path, match[1] ?? ''] as const,
+    ),
   )
   expect(types.length).toBeGreaterThan(15)
   expect(judge(types)).toEqual([])
 })
 
 test('in no key and no text on screen', () => {
-  const entries = [join(home, 'web/shared'), join(home, 'web/intranet/words')].flatMap((folder) =>
+  const entries = [join(projectRoot, 'web/shared'), join(projectRoot, 'web/intranet/words')].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((file) => /\b(zh|en)\b.*json$/.test(file))
       .flatMap((file) => [...textsOf(JSON.parse(readFileSync(join(folder, file), 'utf8')), file)]),

@@ -14,15 +14,15 @@ import * as meetings from '#contract/party-life/meetings'
 import type { Operation } from '#contract/operation'
 import { putReview } from '#contract/party-life/reviews'
 import { holds, type Role, roleNames } from '#contract/roles'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { openFile } from './cadres.ts'
 import { broken, right, schemaOf } from './fuzzInputs.ts'
 
 const runs = Number(process.env['FUZZ_RUNS'] ?? 30)
 const seed = process.env['FUZZ_SEED'] === undefined ? {} : { seed: Number(process.env['FUZZ_SEED']) }
 
-let home: OpenTestHouse
-let inner: OpenTestHouse
+let testApp: TestApp
+let inner: TestApp
 const people = new Map<Role, Person>()
 const innerPeople = new Map<Role, Person>()
 let knownInside: Record<string, string> = {}
@@ -31,12 +31,12 @@ let known: Record<string, string> = {}
 let ids: string[] = []
 
 beforeAll(async () => {
-  home = await openTestHouse()
-  const branch = home.node('甲村党支部')
-  const [memberId = ''] = await home.addMembers(branch, 4)
-  for (const role of roleNames) people.set(role, await home.signIn(role, role === 'MEMBER' ? branch : '甲县委', { memberId }))
+  testApp = await createTestApp()
+  const branch = testApp.node('甲村党支部')
+  const [memberId = ''] = await testApp.addMembers(branch, 4)
+  for (const role of roleNames) people.set(role, await testApp.signIn(role, role === 'MEMBER' ? branch : '甲县委', { memberId }))
   const gatheringId = randomUUID()
-  const secretary = await home.signIn('BRANCH_SECRETARY', branch)
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
   const params = { organisationId: branch.id, gatheringId }
   await secretary.call(meetings.putGathering, {
     params,
@@ -51,13 +51,13 @@ beforeAll(async () => {
   await secretary.call(meetings.startGathering, { params, body: { at: new Date().toISOString() } })
   await secretary.call(putReview, { params: { organisationId: branch.id, year: '2025' }, body: {} })
   known = { organisationId: branch.id, memberId, gatheringId, year: '2025', code: '530000000000', ruleId: 'MEET-QUORUM', format: 'json' }
-  inner = await openTestHouse(undefined, { zone: 'intranet' })
+  inner = await createTestApp(undefined, { zone: 'intranet' })
   for (const role of ['PERSONNEL_HEAD', 'EXPERT'] as const) innerPeople.set(role, await inner.signIn(role, '甲县委'))
   knownInside = { ...(await openFile(innerPeople.get('PERSONNEL_HEAD') ?? inner.stranger, inner.node('甲县委'), '李明')), year: '2025' }
-  ids = [branch.id, memberId, gatheringId, home.node('甲镇党委').id, knownInside['cadreId'] ?? '']
+  ids = [branch.id, memberId, gatheringId, testApp.node('甲镇党委').id, knownInside['cadreId'] ?? '']
 })
 
-afterAll(() => Promise.all([home.close(), inner.close()]))
+afterAll(() => Promise.all([testApp.close(), inner.close()]))
 
 const knownTo = (operation: Operation) => (innerOperations.includes(operation) ? knownInside : known)
 
@@ -65,9 +65,9 @@ const callerOf = (operation: Operation): Person => {
   const { access } = operation
   if (innerOperations.includes(operation))
     return [...innerPeople].find(([role]) => !('may' in access) || holds(role, access.may, true))?.[1] ?? inner.stranger
-  if (!('may' in access)) return people.get('MEMBER') ?? home.stranger
+  if (!('may' in access)) return people.get('MEMBER') ?? testApp.stranger
   const role = roleNames.find((name) => holds(name, access.may))
-  return (role === undefined ? undefined : people.get(role)) ?? home.stranger
+  return (role === undefined ? undefined : people.get(role)) ?? testApp.stranger
 }
 
 const Problem = z.strictObject({
@@ -198,5 +198,5 @@ const flat = (query: unknown): Record<string, string> =>
     : {}
 
 test('the house stands afterwards', async () => {
-  expect(await home.house.app.inject('/ready')).toMatchObject({ statusCode: 200 })
+  expect(await testApp.app.http.inject('/ready')).toMatchObject({ statusCode: 200 })
 })

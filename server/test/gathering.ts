@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import * as meetings from '#contract/party-life/meetings'
 import * as recording from '#contract/party-life/record'
 import * as attendance from '#contract/party-life/attendance'
-import type { OpenTestHouse } from '#test-app'
+import type { TestApp } from '#test-app'
 import { type Node, sql } from '#platform'
 import type { Person } from './person.ts'
 
@@ -15,8 +15,8 @@ export const earlierToday = (daysAgo = 0): string => {
 }
 
 /** As if those who hold posts at this branch had held them since that day: from then on it keeps its records here. */
-export const hereSince = (house: OpenTestHouse, branch: Node, day: string) =>
-  house.inside((ctx) => ctx.query(sql`update platform.post set granted_at = ${day}, from_day = ${day} where node_id = ${branch.id}`))
+export const hereSince = (testApp: TestApp, branch: Node, day: string) =>
+  testApp.inside((ctx) => ctx.query(sql`update platform.post set granted_at = ${day}, from_day = ${day} where node_id = ${branch.id}`))
 
 /** Begins a theme day at this moment, earlier today unless told. */
 export async function beginThemeDay(recorder: Person, branch: Node, at = earlierToday()) {

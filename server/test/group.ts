@@ -3,10 +3,10 @@ import { randomUUID } from 'node:crypto'
 import { putChange } from '#contract/directory/organisations'
 import { findNode } from '#modules/directory/organisations'
 import { type Node, sql } from '#platform'
-import type { OpenTestHouse } from './app.ts'
+import type { TestApp } from './app.ts'
 
 /** Founds a group of a branch by document and puts members of the branch into it, since they came there. */
-export async function foundGroup(place: OpenTestHouse, branch: Node, name: string, memberIds: readonly string[] = []): Promise<Node> {
+export async function foundGroup(testApp: TestApp, branch: Node, name: string, memberIds: readonly string[] = []): Promise<Node> {
   const newId = randomUUID()
   const change = {
     kind: 'CREATE',
@@ -17,12 +17,12 @@ export async function foundGroup(place: OpenTestHouse, branch: Node, name: strin
     organisationKind: 'GROUP',
     sector: 'RURAL',
   } as const
-  const admin = await place.signIn('COMMITTEE_ADMIN', branch)
+  const admin = await testApp.signIn('COMMITTEE_ADMIN', branch)
   await admin.call(putChange, {
     params: { organisationId: branch.id, changeId: randomUUID() },
     body: { documentNo: '甲村支〔2020〕1号', decidedOn: '2020-01-01', effectiveOn: '2020-01-01', change },
   })
-  return place.inside(async (ctx) => {
+  return testApp.inside(async (ctx) => {
     for (const table of ['members.member', 'members.affiliation'])
       await ctx.query(sql`
         update ${sql.raw(table)} set group_id = ${newId} where ${sql.raw(table.endsWith('member') ? 'id' : 'member_id')} = any(${memberIds}::uuid[])`)

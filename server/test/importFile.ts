@@ -1,19 +1,19 @@
 /**
  * Drives an import through the API, and runs its background jobs in place of a worker.
  *
- *     const done = await importFile(app, person, { kind: 'roster', into: app.node('甲县委'), file: [['姓名', '性别'], ['李阿普', '男']] })
+ *     const done = await importFile(testApp, person, { kind: 'roster', into: testApp.node('甲县委'), file: [['姓名', '性别'], ['李阿普', '男']] })
  *     expect(done.outcomes).toEqual(['added'])
- *     await undoFile(app, person, done.id)
+ *     await undoFile(testApp, person, done.id)
  */
 import { randomUUID } from 'node:crypto'
 import exceljs from 'exceljs'
 import * as imports from '#contract/administration/imports'
-import { type Context, type House, type Node, sql, transact } from '#platform'
-import { doAdded } from './passTime.ts'
+import { type Context, type App, type Node, sql, transact } from '#platform'
+import { runQueuedJobs } from './passTime.ts'
 import type { Person } from './person.ts'
 
 type Rows = readonly (readonly (string | number | Date | null)[])[]
-type App = { house: House }
+type HasApp = { app: App }
 
 export interface ImportInput {
   kind: imports.ImportKind
@@ -45,14 +45,14 @@ export async function uploadRequest({ kind, into, file, name = '导入.xlsx', va
 }
 
 /** Runs the queued import jobs until none is left. */
-export async function runImportJobs({ house }: App): Promise<void> {
+export async function runImportJobs({ app }: HasApp): Promise<void> {
   const queued = sql`select from graphile_worker.jobs where task_identifier = 'imports.run'`
-  while ((await transact(house.jobsPool, (ctx) => ctx.find(queued))) !== undefined) await doAdded(house, 'imports.run')
+  while ((await transact(app.jobsPool, (ctx) => ctx.find(queued))) !== undefined) await runQueuedJobs(app, 'imports.run')
 }
 
 /** Runs the jobs and reads the import with all its rows. */
-export async function readImport(app: App, person: Person, importId: string): Promise<ImportWithRows> {
-  await runImportJobs(app)
+export async function readImport(testApp: HasApp, person: Person, importId: string): Promise<ImportWithRows> {
+  await runImportJobs(testApp)
   const params = { importId }
   const rows: imports.ImportRow[] = []
   for (let total = 1; rows.length < total;) {
@@ -72,26 +72,26 @@ export async function acceptMapping(person: Person, importId: string): Promise<v
 }
 
 /** Uploads a file, accepts the proposed mapping and returns the preview. Nothing is stored. */
-export async function previewFile(app: App, person: Person, input: ImportInput): Promise<ImportWithRows> {
+export async function previewFile(testApp: HasApp, person: Person, input: ImportInput): Promise<ImportWithRows> {
   const { id } = await person.call(imports.uploadImport, await uploadRequest(input))
   await acceptMapping(person, id)
-  return readImport(app, person, id)
+  return readImport(testApp, person, id)
 }
 
 /** Commits a preview and returns the result. */
-export async function commitPreview(app: App, person: Person, { id, version }: imports.ImportSummary): Promise<ImportWithRows> {
+export async function commitPreview(testApp: HasApp, person: Person, { id, version }: imports.ImportSummary): Promise<ImportWithRows> {
   await person.call(imports.commitImport, { params: { importId: id }, body: { version } })
-  return readImport(app, person, id)
+  return readImport(testApp, person, id)
 }
 
 /** `previewFile`, then `commitPreview`. */
-export const importFile = async (app: App, person: Person, input: ImportInput): Promise<ImportWithRows> =>
-  commitPreview(app, person, await previewFile(app, person, input))
+export const importFile = async (testApp: HasApp, person: Person, input: ImportInput): Promise<ImportWithRows> =>
+  commitPreview(testApp, person, await previewFile(testApp, person, input))
 
 /** Undoes an import. Each row that was stored comes back as `undone`, or as `kept` with the reason in its problems. */
-export async function undoFile(app: App, person: Person, importId: string): Promise<ImportWithRows> {
+export async function undoFile(testApp: HasApp, person: Person, importId: string): Promise<ImportWithRows> {
   await person.call(imports.undoImport, { params: { importId } })
-  return readImport(app, person, importId)
+  return readImport(testApp, person, importId)
 }
 
 /** For the access matrix: a cancelled import of this person, whose id is that of their account. */

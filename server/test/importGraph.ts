@@ -71,7 +71,7 @@ function resolve(home: string, from: string, specifier: string): string | undefi
 }
 
 /** Groups of files that import each other in a ring, types included; none is the aim. Tarjan, linear in files and imports. */
-export function rings(imports: readonly Import[]): string[][] {
+export function findCycles(imports: readonly Import[]): string[][] {
   const next = Map.groupBy(
     imports.filter((i) => i.to !== undefined),
     (i) => i.from,

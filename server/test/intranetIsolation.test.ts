@@ -10,20 +10,20 @@ import { placeOf } from '#contract/operation'
 import { grantPost } from '#contract/portal/posts'
 import { listProcedures } from '#contract/core/procedures'
 import { innerRoles } from '#contract/roles'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { sql } from '#platform'
-import { innerModules } from '../intranet.ts'
+import { intranetModules } from '../intranet.ts'
 import { modules } from '../modules.ts'
 import { filesBelow, importsOf } from './importGraph.ts'
-import { home, innerIn, innerTables } from './intranetIsolation.ts'
+import { projectRoot, innerIn, innerTables } from './intranetIsolation.ts'
 
-let outer: OpenTestHouse
+let outer: TestApp
 beforeAll(async () => {
-  outer = await openTestHouse()
+  outer = await createTestApp()
 })
 afterAll(() => outer.close())
 
-const innerNames = innerModules.map(({ name }) => name)
+const innerNames = intranetModules.map(({ name }) => name)
 
 test('its database has no schema, table, column, function, check or comment of theirs', async () => {
   const rows = await outer.inside((ctx) =>
@@ -41,7 +41,7 @@ test('its database has no schema, table, column, function, check or comment of t
 })
 
 test('no route of theirs is there', () => {
-  expect(innerOperations.filter((one) => outer.house.app.hasRoute({ method: one.method, url: placeOf(one) })).map(({ id }) => id)).toEqual(
+  expect(innerOperations.filter((one) => outer.app.http.hasRoute({ method: one.method, url: placeOf(one) })).map(({ id }) => id)).toEqual(
     [],
   )
 })
@@ -69,12 +69,12 @@ test('their posts are not granted', async () => {
 test('nothing that its server loads leads to them', () => {
   const reached = new Set(['server/main.ts'])
   for (const file of reached) {
-    for (const { from, to } of /\.tsx?$/.test(file) && !file.startsWith('node:') ? importsOf(home, [file]) : [])
+    for (const { from, to } of /\.tsx?$/.test(file) && !file.startsWith('node:') ? importsOf(projectRoot, [file]) : [])
       // The one import that is made only when the intranet is asked for.
       if (to !== undefined && !(from === 'server/zoneModules.ts' && to === 'server/intranet.ts')) reached.add(to)
   }
-  expect(readFileSync(join(home, 'server/zoneModules.ts'), 'utf8')).not.toContain("from './intranet.ts'")
-  const contracts = importsOf(home, ['contract/intranet.ts']).filter(({ to }) => !/\/(index|operation)\.ts$/.test(to ?? ''))
+  expect(readFileSync(join(projectRoot, 'server/zoneModules.ts'), 'utf8')).not.toContain("from './intranet.ts'")
+  const contracts = importsOf(projectRoot, ['contract/intranet.ts']).filter(({ to }) => !/\/(index|operation)\.ts$/.test(to ?? ''))
   const theirs = [...innerNames.map((name) => `server/modules/intranet/${name}/`), ...contracts.map(({ to }) => to ?? 'nowhere')]
   expect(reached).toContain('server/modules/directory/members/index.ts')
   expect([...reached].filter((file) => file.includes('intranet') || theirs.some((start) => file.startsWith(start)))).toEqual([])
@@ -89,7 +89,7 @@ test('inside, no operation of a copied module writes, and no module of the intra
     `(into |update |delete from |(insert|put|save|update)\\(\\s*')(${copied.map(({ table }) => table).join('|')})\\b`,
   )
   const files = innerNames
-    .flatMap((name) => filesBelow(home, `server/modules/intranet/${name}`))
+    .flatMap((name) => filesBelow(projectRoot, `server/modules/intranet/${name}`))
     .filter((file) => !file.endsWith('.test.ts'))
-  expect(files.filter((file) => writes.test(readFileSync(join(home, file), 'utf8')))).toEqual([])
+  expect(files.filter((file) => writes.test(readFileSync(join(projectRoot, file), 'utf8')))).toEqual([])
 })

@@ -4,14 +4,14 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { innerOperations } from '#contract/intranet'
 import { innerProcedures } from '#procedures/intranet'
-import { innerModules } from '../intranet.ts'
+import { intranetModules } from '../intranet.ts'
 import { filesBelow } from './importGraph.ts'
 
-export const home = fileURLToPath(new URL('../..', import.meta.url))
+export const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 
-export const innerTables = innerModules.flatMap(({ tables }) => tables.map(({ table }) => table))
+export const innerTables = intranetModules.flatMap(({ tables }) => tables.map(({ table }) => table))
 
-const law = JSON.parse(readFileSync(join(home, 'rules/intranet.json'), 'utf8')) as { rules: { id: string }[] }
+const law = JSON.parse(readFileSync(join(projectRoot, 'rules/intranet.json'), 'utf8')) as { rules: { id: string }[] }
 
 /** Names that are the intranet's alone, as they would stand in a text. */
 const names = [
@@ -26,8 +26,8 @@ const sentencesIn = (words: unknown): string[] =>
   typeof words === 'string' ? [words] : Object.values(words as object).flatMap(sentencesIn)
 
 /** Sentences of its pages that are too long to be anybody else's. */
-export const innerSentences = filesBelow(home, 'web/intranet/words/zh', new Set(['.json']))
-  .flatMap((file) => sentencesIn(JSON.parse(readFileSync(join(home, file), 'utf8'))))
+export const innerSentences = filesBelow(projectRoot, 'web/intranet/words/zh', new Set(['.json']))
+  .flatMap((file) => sentencesIn(JSON.parse(readFileSync(join(projectRoot, file), 'utf8'))))
   .filter((sentence) => sentence.length >= 16)
 
 /** Which of the intranet's names stand in this text. */

@@ -5,17 +5,17 @@ import { listAdmissions } from '#contract/membership/admission'
 import * as cases from '#contract/core/cases'
 import { putChange } from '#contract/directory/organisations'
 import type { Role } from '#contract/roles'
-import { type OpenTestHouse, openTestHouse, type Person, type Planted } from '#test-app'
+import { type TestApp, createTestApp, type Person, type TestOrganisation } from '#test-app'
 import { rosterOf } from '#modules/directory/members'
 import { setClock, sql } from '#platform'
 import type { Answers } from '#procedures'
-import { addDays, addMonths, Dice } from '#rules'
+import { addDays, addMonths, SeededRandom } from '#rules'
 import { type Admitting, apply, goOn, meetOn, receiveBooks, settleAdmissions, takeAdmissionStep } from './admission.ts'
-import { agreed } from './approvals.ts'
+import { withApproval } from './approvals.ts'
 import { assess, collect, nameClerks, remit } from './dues.ts'
 import { Life } from './membershipModel.ts'
 import { registerMembers } from './membership.ts'
-import { doAdded } from './passTime.ts'
+import { runQueuedJobs } from './passTime.ts'
 import { opening, resolve, takeIn } from './standing.ts'
 import { type Balance, balanceOf, lockYear } from './statistics.ts'
 import { acceptTransfer, approveTransfer, askTransfer, readCase, sayArrived, transferAway } from './transfer.ts'
@@ -23,14 +23,14 @@ import { acceptTransfer, approveTransfer, askTransfer, readCase, sayArrived, tra
 const counties = { 甲: '532530', 乙: '530602' } as const
 const branches = ['甲一', '甲二', '甲三', '乙一', '乙二', '乙三']
 const townOf = (branch: string) => `${branch.charAt(0)}镇`
-const tree: Planted[] = [
+const tree: TestOrganisation[] = [
   { name: '省委', kind: 'LOCAL_COMMITTEE', above: null, county: '530000' },
-  ...Object.entries(counties).flatMap(([name, county]): Planted[] => [
+  ...Object.entries(counties).flatMap(([name, county]): TestOrganisation[] => [
     { name: `${name}县`, kind: 'LOCAL_COMMITTEE', above: '省委', county },
     { name: `${name}镇`, kind: 'GRASSROOTS_COMMITTEE', above: `${name}县`, county },
     ...branches
       .filter((each) => each.startsWith(name))
-      .map((each): Planted => ({ name: each, kind: 'BRANCH', above: `${name}镇`, county })),
+      .map((each): TestOrganisation => ({ name: each, kind: 'BRANCH', above: `${name}镇`, county })),
   ]),
 ]
 const salaries = [300_000, 300_001, 500_000, 500_001, 1_000_000, 1_000_001]
@@ -49,12 +49,12 @@ class Province {
   readonly underWay = new Map<Life, { caseId: string; to: string }>()
   readonly admissions = new Map<Life, { next: number; from: string; metOn?: string; isExtended?: true }>()
   readonly people = new Map<string, { person: Person; since: string }>()
-  readonly place: OpenTestHouse
-  readonly dice: Dice
+  readonly place: TestApp
+  readonly dice: SeededRandom
   readonly happened: Happened
 
-  constructor(place: OpenTestHouse, dice: Dice, happened: Happened) {
-    this.place = place
+  constructor(testApp: TestApp, dice: SeededRandom, happened: Happened) {
+    this.place = testApp
     this.dice = dice
     this.happened = happened
   }
@@ -68,8 +68,7 @@ class Province {
     const key = `${role} ${at}`
     const known = this.people.get(key)
     if (known?.since === this.today) return known.person
-    const person = await (known?.person.elsewhere(this.place.house) ??
-      this.place.signIn(role, at, { name: `${at}干部${this.people.size}` }))
+    const person = await (known?.person.elsewhere(this.place.app) ?? this.place.signIn(role, at, { name: `${at}干部${this.people.size}` }))
     this.people.set(key, { person, since: this.today })
     return person
   }
@@ -78,7 +77,7 @@ class Province {
     const { place } = this
     const [secretary, recorder] = [await this.who('BRANCH_SECRETARY', name), await this.who('RECORDER', name)]
     return {
-      house: place.house,
+      app: place.app,
       branch: place.node(name),
       committee: place.node(townOf(name)),
       secretary,
@@ -287,7 +286,7 @@ class Province {
       change: { kind: 'MERGE' as const, into: place.node(into).id },
     }
     const department = await this.who('ORG_DEPARTMENT', `${from.charAt(0)}县`)
-    await agreed(await this.who('ORG_DEPARTMENT', '省委'), () => department.call(putChange, { params, body }))
+    await withApproval(await this.who('ORG_DEPARTMENT', '省委'), () => department.call(putChange, { params, body }))
     this.living.splice(this.living.indexOf(from), 1)
     this.merged.set(from, into)
     for (const life of [...this.core, ...this.lives].filter(({ branch }) => branch === from)) {
@@ -339,8 +338,8 @@ class Province {
   }
 
   async settle(): Promise<void> {
-    await settleAdmissions(this.place.house)
-    await doAdded(this.place.house, 'transfers.look')
+    await settleAdmissions(this.place.app)
+    await runQueuedJobs(this.place.app, 'transfers.look')
   }
 
   /** On the day of every change and the day before, each stands on exactly the roster of the model, with its rights. */
@@ -398,7 +397,7 @@ class Province {
 
 /** Lives so many histories side by side in a house of their own, and compares it with the model. @param seed the same gives the same */
 export async function liveHistories(seed: string, histories: number, happened: Happened): Promise<void> {
-  const [place, dice] = [await openTestHouse(tree), new Dice(seed)]
+  const [place, dice] = [await createTestApp(tree), new SeededRandom(seed)]
   try {
     const province = new Province(place, dice, happened)
     await province.begin(histories)

@@ -5,7 +5,7 @@ import * as contract from '#contract/core/cases'
 import { listMyTasks } from '#contract/portal/tasks'
 import { agencies, agencyId } from '#modules/directory/agencies'
 import { putAreas } from '#modules/directory/areas'
-import type { OpenTestHouse, Person } from '#test-app'
+import type { TestApp, Person } from '#test-app'
 import { registers } from '#modules/directory/registers'
 import { readPdf } from './pdf.ts'
 
@@ -13,9 +13,9 @@ import { readPdf } from './pdf.ts'
 const counties = ['530102', '530602', '532301', '532530']
 
 /** Areas, agencies and the register of stations, as an installation has them. */
-export async function fillOffices(place: OpenTestHouse): Promise<void> {
-  const { services } = place.house
-  await place.inside(async (ctx) => {
+export async function fillOffices(testApp: TestApp): Promise<void> {
+  const { services } = testApp.app
+  await testApp.inside(async (ctx) => {
     await putAreas(ctx, counties)
     await agencies.seed?.(ctx, services)
   })
@@ -62,16 +62,16 @@ export function deskOf(person: Person, organisationId: string): Desk {
 
 /** Somebody with a post at the office for a matter in a place. */
 export async function deskAt(
-  place: OpenTestHouse,
+  testApp: TestApp,
   name: string,
   area: string,
   matter?: string,
   role: 'CASE_OFFICER' | 'AGENCY_HEAD' = 'CASE_OFFICER',
 ): Promise<Desk> {
   const id = agencyId(area, matter)
-  const node = await place.inside((ctx) => place.house.services.hierarchy.find(ctx, id))
+  const node = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, id))
   if (node === undefined) throw new Error(`no agency ${area} ${matter ?? ''}`)
-  return deskOf(await place.signIn(role, node, { name }), id)
+  return deskOf(await testApp.signIn(role, node, { name }), id)
 }
 
 /** The text of the paper that the last step gave, without spaces. */
@@ -82,17 +82,17 @@ export async function lastPaper({ person, organisationId }: Desk, caseId: string
 }
 
 /** What somebody chooses in an answer, by its name. */
-export async function chosen(place: OpenTestHouse, id: string): Promise<{ entryId: string; name: string; organisationId: string }> {
-  const node = await place.inside((ctx) => place.house.services.hierarchy.find(ctx, id))
+export async function chosen(testApp: TestApp, id: string): Promise<{ entryId: string; name: string; organisationId: string }> {
+  const node = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, id))
   return { entryId: id, name: node?.name ?? '', organisationId: id }
 }
 
 /** The text of the latest paper of a case, without spaces. @param organisationId where it is fetched; without, the case is one's own */
-export async function paperOf(place: OpenTestHouse, who: Person, caseId: string, organisationId?: string): Promise<string> {
+export async function paperOf(testApp: TestApp, who: Person, caseId: string, organisationId?: string): Promise<string> {
   const { entries } = await (organisationId === undefined
     ? who.call(contract.getMyCase, { params: { caseId } })
     : who.call(contract.getCase, { params: { organisationId, caseId } }))
   const whose = organisationId === undefined ? 'me' : `organisations/${organisationId}`
   const url = `/api/${whose}/cases/${caseId}/papers/${entries.findLast(({ paper }) => paper !== null)?.id}`
-  return readPdf((await place.house.app.inject({ url, headers: who.headers })).rawPayload).text
+  return readPdf((await testApp.app.http.inject({ url, headers: who.headers })).rawPayload).text
 }

@@ -1,6 +1,6 @@
 /** Time passes in a test: the clock goes on, and what runs by itself runs at its hour. */
 import { parseCronItems } from 'graphile-worker'
-import { catchUp, doPortion, type House, type Job, setClock, sql, transact } from '#platform'
+import { catchUp, runJobBatch, type App, type Job, setClock, sql, transact } from '#platform'
 
 const minute = 60_000
 const day = 1440 * minute
@@ -29,28 +29,28 @@ function runsOn(start: number, jobs: readonly Job[]): { at: number; job: Job }[]
 }
 
 /** Does a job to its end. @param name `module.verb` */
-export async function doWhole({ jobs, jobsPool }: House, name: string): Promise<void> {
-  for (const job of jobs) if (job.name === name) while ((await doPortion(jobsPool, job)) === 'again');
+export async function runJobToEnd({ jobs, jobsPool }: App, name: string): Promise<void> {
+  for (const job of jobs) if (job.name === name) while ((await runJobBatch(jobsPool, job)) === 'again');
 }
 
 /** Does the jobs of this name that were added and wait. */
-export async function doAdded({ jobs, jobsPool }: House, name: string): Promise<void> {
+export async function runQueuedJobs({ jobs, jobsPool }: App, name: string): Promise<void> {
   const added = await transact(jobsPool, (ctx) =>
     ctx.query(sql<{ payload: Record<string, unknown> }>`
       delete from graphile_worker._private_jobs where task_id in (select id from graphile_worker._private_tasks where identifier = ${name}) returning payload`),
   )
-  for (const job of jobs) if (job.name === name) for (const { payload } of added) await doPortion(jobsPool, job, payload)
+  for (const job of jobs) if (job.name === name) for (const { payload } of added) await runJobBatch(jobsPool, job, payload)
 }
 
 /** Lets time pass until this moment; projections are caught up after each day. */
-export async function passTime(house: House, until: Date): Promise<void> {
-  const { jobs, jobsPool, projections } = house
+export async function passTime(app: App, until: Date): Promise<void> {
+  const { jobs, jobsPool, projections } = app
   const from = Date.now()
   for (let start = Math.floor(from / day) * day; start <= until.getTime(); start += day) {
     for (const { at, job } of runsOn(start, jobs)) {
       if (at <= from || at > until.getTime()) continue
       setClock(new Date(at))
-      await doWhole(house, job.name)
+      await runJobToEnd(app, job.name)
     }
     await catchUp(jobsPool, projections)
   }

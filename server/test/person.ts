@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { type BodyIn, type Operation, type ParamsOf, placeOf, type QueryIn, type ReturnsOf } from '#contract/operation'
 import type { Role } from '#contract/roles'
-import { type House, type Node, sessionCookie, transact } from '#platform'
+import { type App, type Node, sessionCookie, transact } from '#platform'
 
 /** What a refused call answers (RFC 9457). */
 export interface Problem {
@@ -37,29 +37,29 @@ interface Held {
 }
 
 export class Person {
-  readonly #app: House['app']
+  readonly #http: App['http']
   readonly #held: Held | undefined
 
-  constructor(app: House['app'], held?: Held) {
-    this.#app = app
+  constructor(http: App['http'], held?: Held) {
+    this.#http = http
     this.#held = held
   }
 
   /** The same person, asking another process of the platform. */
-  on(app: House['app']): Person {
-    return new Person(app, this.#held)
+  on(http: App['http']): Person {
+    return new Person(http, this.#held)
   }
 
   /** The same person, acting in another of their posts. */
   as(postId: string): Person {
-    return new Person(this.#app, { ...this.#signedIn, postId })
+    return new Person(this.#http, { ...this.#signedIn, postId })
   }
 
   /** The same person, signed in once more, on another device. */
-  async elsewhere({ jobsPool, services }: House): Promise<Person> {
+  async elsewhere({ jobsPool, services }: App): Promise<Person> {
     const deviceId = randomUUID()
     const token = await transact(jobsPool, (ctx) => services.identity.openSession(ctx, this.accountId, deviceId, '另一台设备'))
-    return new Person(this.#app, { ...this.#signedIn, token, deviceId })
+    return new Person(this.#http, { ...this.#signedIn, token, deviceId })
   }
 
   get accountId(): string {
@@ -106,7 +106,7 @@ export class Person {
     const params = (asked.params ?? {}) as Record<string, string>
     const path = placeOf(operation).replaceAll(/:([A-Za-z]+)/g, (_all, name: string) => encodeURIComponent(params[name] ?? ''))
     const query = Object.entries((asked.query ?? {}) as Record<string, unknown>).filter(([, value]) => value !== undefined)
-    const answer = await this.#app.inject({
+    const answer = await this.#http.inject({
       ...(asked.from === undefined ? {} : { remoteAddress: asked.from }),
       method: operation.method,
       url: path,
@@ -141,19 +141,19 @@ let people = 10_000
 
 /** Makes an account with one post and opens a session on a new device, without the one-time code. */
 export async function signInAs(
-  house: House,
+  app: App,
   { role, node, memberId, phone: own, name = memberId === undefined ? '张三' : '李四' }: SignIn,
 ): Promise<Person> {
-  const { identity } = house.services
+  const { identity } = app.services
   const deviceId = randomUUID()
   const postId = randomUUID()
-  return transact(house.jobsPool, async (ctx) => {
+  return transact(app.jobsPool, async (ctx) => {
     people += 1
     // Numbers beginning with 199 are nobody's here; the count keeps people of one test apart.
     const phone = own ?? `199${String(people).padStart(8, '0')}`
     const accountId = await identity.ensureAccount(ctx, { id: randomUUID(), name, phone, subjectId: memberId ?? null })
     await identity.putPost(ctx, { id: postId, accountId, role, nodeId: node.id, from: '2020-01-01', until: null, grantedBy: null })
     const token = await identity.openSession(ctx, accountId, deviceId, '测试设备')
-    return new Person(house.app, { accountId, postId, memberId: memberId ?? null, token, deviceId })
+    return new Person(app.http, { accountId, postId, memberId: memberId ?? null, token, deviceId })
   })
 }

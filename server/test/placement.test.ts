@@ -7,30 +7,30 @@
  */
 import pg from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { openTestHouse, type OpenTestHouse } from '#test-app'
-import { migrate, migrationFolders, type Placement, platformTables } from '#platform'
-import { innerModules, modules } from '../intranet.ts'
+import { createTestApp, type TestApp } from '#test-app'
+import { migrate, migrationFolders, type TableDefinition, platformTables } from '#platform'
+import { intranetModules, modules } from '../intranet.ts'
 
 /** Schemas of others: the queue keeps its own tables, the list of applied migrations is one per database. */
 const notOurs = ['graphile_worker', 'migration', 'information_schema', 'pg_catalog', 'public']
-const declared: readonly Placement[] = [...platformTables, ...modules.flatMap((module) => module.tables)]
+const declared: readonly TableDefinition[] = [...platformTables, ...modules.flatMap((module) => module.tables)]
 const distributed = declared.flatMap((table) => (table.placement === 'distributed' ? [table] : []))
 const walled = declared.filter((table) => table.open === undefined).map((table) => table.table)
 
-let home: OpenTestHouse
+let testApp: TestApp
 let owner: pg.Client
 
 beforeAll(async () => {
-  home = await openTestHouse()
+  testApp = await createTestApp()
   // With the tables of both zones.
-  await migrate(home.url, migrationFolders(modules))
-  owner = new pg.Client({ connectionString: home.url })
+  await migrate(testApp.url, migrationFolders(modules))
+  owner = new pg.Client({ connectionString: testApp.url })
   await owner.connect()
 })
 
 afterAll(async () => {
   await owner.end()
-  await home.close()
+  await testApp.close()
 })
 
 const list = async <Row>(text: string, values: unknown[] = []): Promise<Row[]> => (await owner.query(text, values)).rows as Row[]
@@ -144,8 +144,8 @@ describe('personal data', () => {
       const [row] = await list<{ secured: boolean }>('select relrowsecurity as secured from pg_class where oid = $1::regclass', [table])
       expect(row?.secured, table).toBe(true)
     }
-    const branch = home.node('甲村党支部')
-    await home.addMembers(branch, 2)
+    const branch = testApp.node('甲村党支部')
+    await testApp.addMembers(branch, 2)
     await owner.query(
       `insert into meetings.gathering (county, id, organisation_id, path, title, state, mode, planned_start, content_hash)
        values ($1, gen_random_uuid(), $2, $3, '例会', 'PLANNED', 'ONSITE', platform.now(), '')`,
@@ -242,11 +242,11 @@ describe('personal data', () => {
     const { rows: tokens } = await owner.query<{ id: string }>(
       `insert into ${sealed} (county, id, sealed) select county, id, '' from members.member returning id`,
     )
-    expect(await countAs('yigongli_app', sealed, home.node('省委').path, `{${tokens[0]?.id}}`)).toBe(0)
+    expect(await countAs('yigongli_app', sealed, testApp.node('省委').path, `{${tokens[0]?.id}}`)).toBe(0)
     // So is a rating.
     const rated = 'ratings.rating'
     await owner.query(`insert into ${rated} (county, id, last_day) select county, id, platform.today() from members.member`)
-    expect(await countAs('yigongli_app', rated, home.node('省委').path, `{${tokens[0]?.id}}`)).toBe(0)
+    expect(await countAs('yigongli_app', rated, testApp.node('省委').path, `{${tokens[0]?.id}}`)).toBe(0)
     // The walls of an assessment have three sides: the last test of server/modules/appraisal/assessments/sessions.test.ts. Those of a video room open to it alone: rooms.test.ts.
     // Nothing of the intranet can be written here: that its tables have a wall is asked above, who is let in by accessInside.test.ts.
     // The remaining modules test their own policies.
@@ -258,25 +258,25 @@ describe('personal data', () => {
       'sms',
       'activation',
       'imports',
-      ...innerModules.map(({ name }) => name),
+      ...intranetModules.map(({ name }) => name),
     ]
     for (const table of walled.filter((each) => each !== sealed && each !== rated && !elsewhere.includes(each.split('.')[0] ?? ''))) {
       expect(await countAs('yigongli_jobs', table, undefined, undefined), table).toBe(2)
       for (const scope of [undefined, '']) expect(await countAs('yigongli_app', table, scope, undefined), `${table} ${scope}`).toBe(0)
       expect(await countAs('yigongli_app', table, '', ''), table).toBe(0)
       for (const name of ['甲村党支部', '甲镇党委', '省委'])
-        expect(await countAs('yigongli_app', table, home.node(name).path, ''), `${table} ${name}`).toBe(2)
+        expect(await countAs('yigongli_app', table, testApp.node(name).path, ''), `${table} ${name}`).toBe(2)
       for (const name of ['乙村党支部', '乙镇党委'])
-        expect(await countAs('yigongli_app', table, home.node(name).path, ''), `${table} ${name}`).toBe(0)
+        expect(await countAs('yigongli_app', table, testApp.node(name).path, ''), `${table} ${name}`).toBe(0)
       const [member] = await list<{ id: string }>('select id from members.member limit 1')
       expect(await countAs('yigongli_app', table, '', `{${member?.id}}`), `${table} self`).toBe(table === 'statistics.national' ? 0 : 1)
     }
   })
 
   test('is closed again on a connection whose transaction has ended', async () => {
-    const client = new pg.Client({ connectionString: home.url, options: '-c role=yigongli_app' })
+    const client = new pg.Client({ connectionString: testApp.url, options: '-c role=yigongli_app' })
     await client.connect()
-    await client.query(`begin; set local app.scope = '${home.node('省委').path}'`)
+    await client.query(`begin; set local app.scope = '${testApp.node('省委').path}'`)
     expect((await client.query('select from members.member')).rowCount).toBe(2)
     await client.query('commit')
     // Now the setting is an empty string, and a path is always greater: the policy must not compare with it.
@@ -285,14 +285,14 @@ describe('personal data', () => {
   })
 
   test('can be neither written nor moved outside the scope', async () => {
-    const client = new pg.Client({ connectionString: home.url, options: '-c role=yigongli_app' })
+    const client = new pg.Client({ connectionString: testApp.url, options: '-c role=yigongli_app' })
     await client.connect()
-    await client.query(`begin; set local app.scope = '${home.node('甲村党支部').path}'`)
-    await expect(client.query('update members.member set path = $1', [home.node('丙村党支部').path])).rejects.toMatchObject({
+    await client.query(`begin; set local app.scope = '${testApp.node('甲村党支部').path}'`)
+    await expect(client.query('update members.member set path = $1', [testApp.node('丙村党支部').path])).rejects.toMatchObject({
       code: '42501',
     })
     await client.query('rollback')
-    await client.query(`begin; set local app.scope = '${home.node('乙村党支部').path}'`)
+    await client.query(`begin; set local app.scope = '${testApp.node('乙村党支部').path}'`)
     expect((await client.query(`update members.member set name = '别人'`)).rowCount).toBe(0)
     expect((await client.query('delete from meetings.attendance')).rowCount).toBe(0)
     await client.query('rollback')
@@ -302,7 +302,7 @@ describe('personal data', () => {
 
 /** Rows of a table that this role sees under this setting. */
 async function countAs(role: string, table: string, scope: string | undefined, self: string | undefined): Promise<number> {
-  const client = new pg.Client({ connectionString: home.url, options: `-c role=${role}` })
+  const client = new pg.Client({ connectionString: testApp.url, options: `-c role=${role}` })
   await client.connect()
   try {
     await client.query('begin')

@@ -1,5 +1,5 @@
 /** The server as a process of its own, which a test may kill, and people who reach it over the network. */
-import type { House } from '#platform'
+import type { App } from '#platform'
 import { type Running, startServer } from '../../bench/server.ts'
 
 export { type Running, startServer }
@@ -13,7 +13,7 @@ interface Request {
 }
 
 /** For `Person.on`: what is asked goes to the process. @throws Error when it does not answer */
-export const reach = ({ port }: Running): House['app'] => {
+export const reach = ({ port }: Running): App['http'] => {
   const inject = async ({ method, url, query, headers, payload }: Request) => {
     const isJson = payload !== undefined && !Buffer.isBuffer(payload)
     const answer = await fetch(`http://127.0.0.1:${port}${url}?${new URLSearchParams(query).toString()}`, {
@@ -25,5 +25,5 @@ export const reach = ({ port }: Running): House['app'] => {
     const json = () => JSON.parse(bytes.toString('utf8')) as unknown
     return { statusCode: answer.status, headers: Object.fromEntries(answer.headers), rawPayload: bytes, json }
   }
-  return { inject } as unknown as House['app']
+  return { inject } as unknown as App['http']
 }

@@ -3,7 +3,7 @@
  * that a change without its event is found wherever it is made.
  */
 import { findDrift } from '#modules/portal/overview'
-import { catchUp, type Context, doPortion, type House, sql, transact } from '#platform'
+import { catchUp, type Context, runJobBatch, type App, sql, transact } from '#platform'
 
 /** Rows that are computed, each as a line. */
 const computed = async (ctx: Context) => {
@@ -24,10 +24,10 @@ const misplaced = async (ctx: Context) => {
 }
 
 /** @throws Error with the first rows that differ */
-export async function assertTrue({ jobsPool, projections, jobs }: House): Promise<void> {
+export async function assertProjectionsConsistent({ jobsPool, projections, jobs }: App): Promise<void> {
   await catchUp(jobsPool, projections)
   const turnTheDay = jobs.find(({ name }) => name === 'duties.turnTheDay')
-  if (turnTheDay !== undefined) while ((await doPortion(jobsPool, turnTheDay)) === 'again');
+  if (turnTheDay !== undefined) while ((await runJobBatch(jobsPool, turnTheDay)) === 'again');
   await catchUp(jobsPool, projections)
   const differing = await transact(jobsPool, async (ctx) => {
     const drift = (await findDrift(ctx)) ?? []

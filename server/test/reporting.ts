@@ -4,7 +4,7 @@ import sharp from 'sharp'
 import type { BodyIn } from '#contract/operation'
 import * as contract from '#contract/public-services/reports'
 import { putEntry } from '#contract/directory/registers'
-import type { OpenTestHouse, Person } from '#test-app'
+import type { TestApp, Person } from '#test-app'
 import { groundIn } from '#procedures'
 import { deskAt } from './offices.ts'
 
@@ -17,8 +17,8 @@ const anyNetwork = () => `10.${[...randomBytes(3)].join('.')}`
 export const photoOf = (colour: string) => sharp({ create: { width: 80, height: 60, channels: 3, background: colour } }).jpeg()
 
 /** By default around the middle of the community. */
-export async function drawGrid(place: OpenTestHouse, area = community, corners = '101.51,25.04 101.53,25.04 101.53,25.06 101.51,25.06') {
-  const { person, organisationId } = await deskAt(place, '画格人', area)
+export async function drawGrid(testApp: TestApp, area = community, corners = '101.51,25.04 101.53,25.04 101.53,25.06 101.51,25.06') {
+  const { person, organisationId } = await deskAt(testApp, '画格人', area)
   const answers = {
     name: '一格',
     worker: '刀春梅',

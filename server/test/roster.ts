@@ -1,8 +1,8 @@
 /** What the extranet does by itself for the intranet, done at once for a test. */
-import { catchUp, doPortion, type House } from '#platform'
+import { catchUp, runJobBatch, type App } from '#platform'
 
 /** Whatever has happened to organisations and members waits for the next package. */
-export async function sendRosters({ jobsPool, projections, jobs }: House): Promise<void> {
+export async function sendRosters({ jobsPool, projections, jobs }: App): Promise<void> {
   await catchUp(jobsPool, projections)
-  for (const job of jobs.filter(({ name }) => name === 'exchange.sendRosters')) while ((await doPortion(jobsPool, job)) === 'again');
+  for (const job of jobs.filter(({ name }) => name === 'exchange.sendRosters')) while ((await runJobBatch(jobsPool, job)) === 'again');
 }

@@ -11,7 +11,7 @@ import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { z } from 'zod'
 
-const home = fileURLToPath(new URL('../..', import.meta.url))
+const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 
 interface Tally {
   passed: number
@@ -104,7 +104,7 @@ function countTests(report: string): Tally {
   if (report === '') return { passed: 0, failed: ['the tests did not run'], skipped: 0 }
   const counted: Tally = { passed: 0, failed: [], skipped: 0 }
   for (const { name, status: whole, message = '', assertionResults } of Report.parse(JSON.parse(report)).testResults) {
-    const path = relative(home, name)
+    const path = relative(projectRoot, name)
     const failed = assertionResults.filter(({ status }) => status === 'failed')
     counted.failed.push(...failed.map(({ fullName, failureMessages }) => inShort(`${path} ${fullName}`, failureMessages.join('\n'))))
     if (whole === 'failed' && failed.length === 0) counted.failed.push(inShort(path, message))
@@ -124,7 +124,7 @@ function inShort(what: string, why: string): string {
 function runProgram(program: string, flags: string[], output: 'shown' | 'kept'): Promise<{ code: number; output: string }> {
   const shown = output === 'shown' ? 'inherit' : 'pipe'
   return new Promise((done, fail) => {
-    const child = spawn(process.execPath, [join(home, program), ...flags], { cwd: home, stdio: ['inherit', shown, shown] })
+    const child = spawn(process.execPath, [join(projectRoot, program), ...flags], { cwd: projectRoot, stdio: ['inherit', shown, shown] })
     const kept: Buffer[] = []
     for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk: Buffer) => kept.push(chunk))
     child.on('error', fail)

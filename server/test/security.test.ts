@@ -22,13 +22,13 @@ import { getGathering } from '#contract/party-life/meetings'
 import { getPaper } from '#contract/portal/papers'
 import { amendGathering } from '#contract/party-life/record'
 import { getPassIssuer } from '#contract/party-life/passes'
-import { type OpenTestHouse, openTestHouse, type Person, type Problem } from '#test-app'
+import { type TestApp, createTestApp, type Person, type Problem } from '#test-app'
 import { openPool, sql, transact } from '#platform'
-import { agreed } from './approvals.ts'
+import { withApproval } from './approvals.ts'
 import { beginThemeDay, holdThemeDay } from './gathering.ts'
 import { memberBody, registerMembers } from './membership.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 /** The operator's gateway: while it is held, nothing is accepted. */
 const gateway = { held: [] as (() => void)[], isSlow: false, sent: [] as { phone: string; text: string }[] }
 const release = () => {
@@ -37,7 +37,7 @@ const release = () => {
 }
 
 beforeAll(async () => {
-  home = await openTestHouse(undefined, {
+  testApp = await createTestApp(undefined, {
     sms: {
       async send(phone, text) {
         gateway.sent.push({ phone, text })
@@ -49,9 +49,9 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   release()
-  await home.close()
+  await testApp.close()
 })
-beforeEach(() => home.inside((ctx) => ctx.query(sql`delete from platform.attempt`)))
+beforeEach(() => testApp.inside((ctx) => ctx.query(sql`delete from platform.attempt`)))
 
 let numbers = 0
 const number = () => `197${String((numbers += 1)).padStart(8, '0')}`
@@ -60,18 +60,18 @@ const codeFor = (phone: string) => /\d{6,}/.exec(gateway.sent.findLast((message)
 /** Somebody with an account; their phone signs in as a browser does and keeps its cookies. */
 async function owner() {
   const phone = number()
-  const guard = await home.signIn('SECURITY_ADMIN', '省委')
-  const params = { organisationId: home.node('甲村党支部').id, postId: randomUUID() }
+  const guard = await testApp.signIn('SECURITY_ADMIN', '省委')
+  const params = { organisationId: testApp.node('甲村党支部').id, postId: randomUUID() }
   await guard.call(grantPost, { params, body: { phone, name: '李阿普', role: 'RECORDER', from: '2026-01-01', until: null } })
   return phone
 }
 
 /** So many accounts, each with a number. */
 const owners = (count: number) =>
-  home.inside(async (ctx) => {
+  testApp.inside(async (ctx) => {
     const phones = Array.from({ length: count }, number)
     for (const phone of phones)
-      await home.house.services.identity.ensureAccount(ctx, { id: randomUUID(), name: '李阿普', phone, subjectId: null })
+      await testApp.app.services.identity.ensureAccount(ctx, { id: randomUUID(), name: '李阿普', phone, subjectId: null })
     return phones
   })
 
@@ -85,7 +85,7 @@ class Browser {
   }
 
   async ask(method: 'GET' | 'POST' | 'PUT' | 'DELETE', url: string, payload?: object) {
-    const answer = await home.house.app.inject({
+    const answer = await testApp.app.http.inject({
       method,
       url: `/api${url}`,
       remoteAddress: this.#from,
@@ -112,14 +112,14 @@ class Browser {
 describe('slow work holds no connection', () => {
   // Was: a gateway that takes a second was waited for inside the transaction; 40 strangers held every connection, and the signed-in got 503.
   test('40 strangers wait for a slow gateway, and neither they nor the signed-in notice', async () => {
-    const person = await home.signIn('RECORDER', '甲村党支部')
+    const person = await testApp.signIn('RECORDER', '甲村党支部')
     const phones = await owners(40)
     gateway.isSlow = true
-    const asked = await Promise.all(phones.map((phone, n) => home.stranger.ask(requestCode, { body: { phone }, from: `10.1.0.${n}` })))
+    const asked = await Promise.all(phones.map((phone, n) => testApp.stranger.ask(requestCode, { body: { phone }, from: `10.1.0.${n}` })))
     expect(new Set(asked.map(({ status }) => status))).toEqual(new Set([200]))
     expect(gateway.held.length, 'the gateway has taken none yet').toBe(40)
     expect((await person.ask(me)).status).toBe(200)
-    const waiting = () => home.inside((ctx) => ctx.query(sql`select from platform.outgoing`))
+    const waiting = () => testApp.inside((ctx) => ctx.query(sql`select from platform.outgoing`))
     expect(await waiting(), 'written down until the gateway has them').toHaveLength(40)
     release()
     await expect.poll(waiting).toEqual([])
@@ -133,7 +133,7 @@ describe('slow work holds no connection', () => {
     expect((await phone2.ask('PUT', '/me/password', { password: 'right password' })).status).toBe(200)
     let done = 0
     const wrong = Array.from({ length: 60 }, () =>
-      home.stranger
+      testApp.stranger
         .ask(signIn, { body: { phone: number(), password: 'wrong', deviceId: randomUUID() }, from: '10.6.6.6' })
         .finally(() => (done += 1)),
     )
@@ -149,7 +149,9 @@ describe('an owner gets in whatever strangers do', () => {
     const phone = await owner()
     const known = new Browser('10.3.0.1')
     expect((await known.enterByCode(phone)).status).toBe(200)
-    await home.inside((ctx) => ctx.query(sql`update platform.attempt set count = 100000 where kind like 'code%' and kind <> 'code-known'`))
+    await testApp.inside((ctx) =>
+      ctx.query(sql`update platform.attempt set count = 100000 where kind like 'code%' and kind <> 'code-known'`),
+    )
     expect(await new Browser('10.3.0.1').askCode(phone), 'a stranger at that address').toMatchObject({ status: 429 })
     expect((await known.ask('POST', '/sign-out')).status).toBe(200)
     expect((await known.enterByCode(phone)).status, 'the owner, on the phone they always use').toBe(200)
@@ -174,9 +176,9 @@ describe('an owner gets in whatever strangers do', () => {
     for (const browser of [lost, mine]) expect((await browser.enterByCode(phone)).status).toBe(200)
     const guess = (browser = lost) => browser.enter(phone, { password: 'a guess' })
     await guess(new Browser('10.11.0.1'))
-    await home.inside((ctx) => ctx.query(sql`update platform.attempt set count = 100000 where kind like 'try%' and kind <> 'try-known'`))
+    await testApp.inside((ctx) => ctx.query(sql`update platform.attempt set count = 100000 where kind like 'try%' and kind <> 'try-known'`))
     expect((await guess()).status, 'with its own budget').toBe(401)
-    const sessions = await home.inside((ctx) =>
+    const sessions = await testApp.inside((ctx) =>
       ctx.query(sql<{ id: string }>`select id from platform.session where device_id = ${lost.deviceId}`),
     )
     expect((await mine.ask('DELETE', `/me/sessions/${sessions[0]?.id}`)).status).toBe(200)
@@ -185,7 +187,7 @@ describe('an owner gets in whatever strangers do', () => {
 
   test('behind a proxy each is counted by their own address, and nobody may choose one', async () => {
     const ask = (forwarded: string, remoteAddress: string) =>
-      home.house.app.inject({
+      testApp.app.http.inject({
         method: 'POST',
         url: '/api/sign-in/code',
         headers: { 'x-forwarded-for': forwarded },
@@ -198,12 +200,12 @@ describe('an owner gets in whatever strangers do', () => {
       ['10.9.0.3', '203.0.113.7'],
     ] as const)
       expect((await ask(forwarded, remote)).statusCode).toBe(200)
-    const counted = await home.inside((ctx) =>
+    const counted = await testApp.inside((ctx) =>
       ctx.query(sql<{ count: number }>`select count from platform.attempt where kind = 'code-network'`),
     )
     expect(counted.map(({ count }) => count)).toEqual([1, 1, 1])
     expect((await ask('10.9.0.99', '203.0.113.7')).statusCode, 'a stranger who names another address').toBe(200)
-    const again = await home.inside((ctx) =>
+    const again = await testApp.inside((ctx) =>
       ctx.query(sql<{ count: number }>`select count from platform.attempt where kind = 'code-network'`),
     )
     expect(again.map(({ count }) => count).toSorted((a, b) => a - b)).toEqual([1, 1, 2])
@@ -244,8 +246,8 @@ describe('a sensitive act asks for a fresh proof', () => {
     const phone = await owner()
     const open = new Browser('10.7.0.1')
     await open.enterByCode(phone)
-    await home.inside((ctx) => ctx.query(sql`update platform.session set proven_at = platform.now() - interval '11 minutes'`))
-    home.house.services.forget()
+    await testApp.inside((ctx) => ctx.query(sql`update platform.session set proven_at = platform.now() - interval '11 minutes'`))
+    testApp.app.services.forget()
     expect(await open.ask('PUT', '/me/password', { password: 'a password of my own' })).toMatchObject({ status: 403, code: 'PROOF_NEEDED' })
     expect(await open.ask('POST', '/me/proof', { code: '000000' })).toMatchObject({ status: 401 })
     expect((await open.ask('POST', '/me/proof/code')).status).toBe(200)
@@ -271,15 +273,15 @@ const member = { stage: 'FULL', membership: 'NORMAL', reason: '录错了' } as c
 describe('a post ends with the membership it follows from', () => {
   // Was: an expelled member went on reading minutes, roster and shelf.
   test('an expelled secretary reads nothing from the same moment; taken back, they are a member again and no secretary', async () => {
-    const branch = home.node('甲村党支部')
-    const [memberId = ''] = await home.addMembers(branch, 1)
-    const expelled = await home.signIn('BRANCH_SECRETARY', branch, { memberId })
-    const superior = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
-    const another = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const branch = testApp.node('甲村党支部')
+    const [memberId = ''] = await testApp.addMembers(branch, 1)
+    const expelled = await testApp.signIn('BRANCH_SECRETARY', branch, { memberId })
+    const superior = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const another = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const params = { organisationId: branch.id, memberId }
     await expelled.call(getMember, { params })
     const put = (standing: Omit<BodyIn<typeof putStanding>, 'reason'>) =>
-      agreed(another, () => superior.call(putStanding, { params, body: { ...member, ...standing } }))
+      withApproval(another, () => superior.call(putStanding, { params, body: { ...member, ...standing } }))
     await put({ membership: 'TERMINATED' })
     expect(await expelled.refusal(getMember, { params })).toMatchObject({ status: 403 })
     expect((await expelled.call(me)).posts).toEqual([])
@@ -294,10 +296,10 @@ describe('a post ends with the membership it follows from', () => {
 describe('what reaches far takes two people', () => {
   // Was: a secretary who suspended a member took the town's administrator, or the auditor of the province, out of office alone.
   test('a branch does not end the posts of its superiors by way of the membership', async () => {
-    const [memberId = ''] = await home.addMembers('甲村党支部', 1)
-    const chief = await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { memberId })
-    const secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
-    const params = { organisationId: home.node('甲村党支部').id, memberId }
+    const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
+    const chief = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { memberId })
+    const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const params = { organisationId: testApp.node('甲村党支部').id, memberId }
     const { version } = await secretary.call(getMember, { params })
     const { identityNumber } = await secretary.call(revealIdentity, { params, purpose: '核对' })
     const body = memberBody({ identityNumber, membership: 'SUSPENDED', version, reason: '录错了' })
@@ -311,42 +313,42 @@ describe('what reaches far takes two people', () => {
 
   // Was: what a member may read at a host is no office, and kept the home branch from expelling them; of two accounts of one person one was looked at.
   test('a guest elsewhere is expelled at home at once, with every account; an office on a second account is seen too', async () => {
-    const secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
-    const superior = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const superior = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const expel = async (memberId: string) => {
-      const params = { organisationId: home.node('甲村党支部').id, memberId }
+      const params = { organisationId: testApp.node('甲村党支部').id, memberId }
       const body = { ...member, membership: 'TERMINATED' as const }
       const alone = await secretary.ask(putStanding, { params, body })
       if ((alone.body as Problem).code === 'ASK_SUPERIOR') return alone
       // Was: a branch expelled somebody by one choice in a list, and nobody was told.
       expect(alone).toMatchObject({ status: 409, body: { code: 'AGREEMENT_NEEDED' } })
-      await agreed(superior, () => secretary.call(putStanding, { params, body }))
+      await withApproval(superior, () => secretary.call(putStanding, { params, body }))
       return secretary.ask(putStanding, { params, body })
     }
-    const [guest = '', two = '', officer = ''] = await home.addMembers('甲村党支部', 3)
+    const [guest = '', two = '', officer = ''] = await testApp.addMembers('甲村党支部', 3)
     const isLetIn = async (person: Person) => (await person.call(me)).posts.length
-    const away = await home.signIn('GUEST', '丙村党支部', { memberId: guest })
+    const away = await testApp.signIn('GUEST', '丙村党支部', { memberId: guest })
     expect((await expel(guest)).status).toBe(200)
     expect(await isLetIn(away)).toBe(0)
 
     const accounts = [
-      await home.signIn('MEMBER', '甲村党支部', { memberId: two }),
-      await home.signIn('MEMBER', '甲村党支部', { memberId: two }),
+      await testApp.signIn('MEMBER', '甲村党支部', { memberId: two }),
+      await testApp.signIn('MEMBER', '甲村党支部', { memberId: two }),
     ]
     for (const account of accounts) expect(await isLetIn(account)).toBe(1)
     expect((await expel(two)).status).toBe(200)
     for (const account of accounts) expect(await isLetIn(account)).toBe(0)
 
-    await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { memberId: officer })
-    await home.signIn('MEMBER', '甲村党支部', { memberId: officer })
+    await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { memberId: officer })
+    await testApp.signIn('MEMBER', '甲村党支部', { memberId: officer })
     expect(await expel(officer)).toMatchObject({ status: 409, body: { code: 'ASK_SUPERIOR' } })
   })
 
   // Was: “发展对象” in the place of “正式党员” took the membership all the same, and another number made the record somebody else's.
   test("a branch takes nobody's vote, nor their record, by another field either", async () => {
-    const [memberId = ''] = await home.addMembers('甲村党支部', 1)
-    const secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
-    const params = { organisationId: home.node('甲村党支部').id, memberId }
+    const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
+    const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const params = { organisationId: testApp.node('甲村党支部').id, memberId }
     const { version } = await secretary.call(getMember, { params })
     const { identityNumber } = await secretary.call(revealIdentity, { params, purpose: '核对' })
     const bodies = [
@@ -360,15 +362,15 @@ describe('what reaches far takes two people', () => {
 
   // Was: the town read “王去世不再是党员” and agreed, and 李清白 was out; and whoever was to leave put it off by a new address each time.
   test('who agrees reads the name on record, and a change of the record meanwhile hinders nothing', async () => {
-    const branch = home.node('甲村党支部')
-    const secretary = await home.signIn('BRANCH_SECRETARY', branch)
+    const branch = testApp.node('甲村党支部')
+    const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
     const identityNumber = memberBody().identityNumber
     const [memberId = ''] = await registerMembers(secretary, branch, 1, { name: '李清白', identityNumber })
     const params = { organisationId: branch.id, memberId }
     const leaving = memberBody({ name: '王去世', identityNumber, membership: 'TERMINATED', version: 1, reason: '录错了' })
     expect((await secretary.refusal(putMember, { params, body: leaving })).detail).toContain('甲村党支部的李清白（')
     await secretary.call(putMember, { params, body: memberBody({ name: '李清白', identityNumber, address: '别处', version: 1 }) })
-    const town = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const asked = (await town.call(listAgreements)).others.find(({ about }) => about.zh.includes('李清白'))
     await town.call(decideAgreement, { params: { agreementId: asked?.id ?? '' }, body: { agreed: true } })
     expect(await secretary.call(getMember, { params })).toMatchObject({ name: '李清白', address: '别处', membership: 'TERMINATED' })
@@ -376,8 +378,8 @@ describe('what reaches far takes two people', () => {
 
   // Was: agreed to “add a full stop”, and done was the loss of a correction that had come meanwhile. An agreement that did nothing was good once more.
   test('what is done is what was agreed to, once', async () => {
-    const branch = home.node('甲村党支部')
-    const [secretary, other] = [await home.signIn('BRANCH_SECRETARY', branch), await home.signIn('RECORDER', branch)]
+    const branch = testApp.node('甲村党支部')
+    const [secretary, other] = [await testApp.signIn('BRANCH_SECRETARY', branch), await testApp.signIn('RECORDER', branch)]
     const params = await holdThemeDay(other, secretary, branch)
     const correct = (text: string, reason: string) => ({
       params: { ...params, amendmentId: randomUUID() },
@@ -399,14 +401,14 @@ describe('what reaches far takes two people', () => {
 
   // Was: one security administrator granted himself a province-wide post through his second number and read 28,670 members.
   test('a second number gets no post that another person has not agreed to, and cannot agree itself', async () => {
-    const guard = await home.signIn('SECURITY_ADMIN', '省委')
+    const guard = await testApp.signIn('SECURITY_ADMIN', '省委')
     const secondNumber = number()
-    const province = home.node('省委')
+    const province = testApp.node('省委')
     const grant = (role: 'SECURITY_ADMIN' | 'ORG_DEPARTMENT' | 'BRANCH_SECRETARY', at = province, phone = secondNumber) => {
       const params = { organisationId: at.id, postId: randomUUID() }
       return guard.ask(grantPost, { params, body: { phone, name: '李阿普', role, from: '2026-01-01', until: null } })
     }
-    expect((await grant('BRANCH_SECRETARY', home.node('乙村党支部'))).status, 'of a branch to which nobody belongs yet').toBe(200)
+    expect((await grant('BRANCH_SECRETARY', testApp.node('乙村党支部'))).status, 'of a branch to which nobody belongs yet').toBe(200)
     for (const role of ['ORG_DEPARTMENT', 'BRANCH_SECRETARY'] as const)
       expect(await grant(role), `${role} of the province`).toMatchObject({ status: 409, body: { code: 'AGREEMENT_NEEDED' } })
     const second = new Browser('10.8.0.1')
@@ -415,7 +417,7 @@ describe('what reaches far takes two people', () => {
     expect((await second.ask('GET', '/me/agreements')).status).toBe(200)
     expect(await guard.call(listAgreements)).toMatchObject({ others: [], mine: [{ state: 'ASKED' }, { state: 'ASKED' }] })
 
-    const department = await home.signIn('ORG_DEPARTMENT', '省委')
+    const department = await testApp.signIn('ORG_DEPARTMENT', '省委')
     const { others } = await department.call(listAgreements)
     const [first, next] = ['组织部管理员', '支部书记'].map((role) => others.find(({ about }) => about.zh.includes(`担任省委的${role}`)))
     const decide = (id: string | undefined, body: { agreed: boolean; reason?: string }) =>
@@ -423,31 +425,31 @@ describe('what reaches far takes two people', () => {
     expect(await decide(first?.id, { agreed: false }), 'a refusal says why').toMatchObject({ status: 400 })
     expect(await decide(first?.id, { agreed: false, reason: '不认识此人' })).toMatchObject({ status: 200, body: { state: 'REFUSED' } })
     expect(await decide(next?.id, { agreed: true })).toMatchObject({ status: 200, body: { state: 'DONE' } })
-    const posts = await home.inside((ctx) =>
+    const posts = await testApp.inside((ctx) =>
       ctx.query(sql`select from platform.post where node_id = ${province.id} and granted_by = ${guard.accountId}`),
     )
     expect(posts, 'one of two').toHaveLength(1)
     // Was: granted branch by branch, the second number read the province all the same.
-    expect(await grant('BRANCH_SECRETARY', home.node('丙村党支部')), 'of a second branch').toMatchObject({ status: 409 })
+    expect(await grant('BRANCH_SECRETARY', testApp.node('丙村党支部')), 'of a second branch').toMatchObject({ status: 409 })
     // Was: branch by branch he read 1,242 members in three seconds, each time as the secretary whom he had made and ended alone.
-    expect(await grant('BRANCH_SECRETARY', home.node('甲村党支部'), number())).toMatchObject({
+    expect(await grant('BRANCH_SECRETARY', testApp.node('甲村党支部'), number())).toMatchObject({
       status: 409,
       body: { code: 'AGREEMENT_NEEDED' },
     })
   })
 
   test('those who may agree are told at once, and whoever asked hears of it', async () => {
-    const guard = await home.signIn('SECURITY_ADMIN', '省委')
-    const colleague = await home.signIn('SECURITY_ADMIN', '省委')
-    const params = { organisationId: home.node('乙县委').id, postId: randomUUID() }
+    const guard = await testApp.signIn('SECURITY_ADMIN', '省委')
+    const colleague = await testApp.signIn('SECURITY_ADMIN', '省委')
+    const params = { organisationId: testApp.node('乙县委').id, postId: randomUUID() }
     const body = { phone: number(), name: '罗志明', role: 'ORG_DEPARTMENT' as const, from: '2026-01-01', until: null }
     await guard.ask(grantPost, { params, body })
-    await home.catchUp()
+    await testApp.catchUp()
     const told = async (person: Person) => (await person.call(listNotifications)).items.map(({ title }) => title.zh)
     expect((await told(colleague)).join()).toContain('请您同意')
     const { others } = await colleague.call(listAgreements)
     await colleague.call(decideAgreement, { params: { agreementId: others.at(-1)?.id ?? '' }, body: { agreed: true } })
-    await home.catchUp()
+    await testApp.catchUp()
     expect(await told(guard)).toContain('已同意，并已办好')
   })
 })
@@ -455,37 +457,37 @@ describe('what reaches far takes two people', () => {
 describe("looking beyond one's scope leaves a trace, also when it is refused", () => {
   // Was: 200 identity numbers tried, unlimited and unrecorded; each refusal told who is a member.
   test('whoever tries identity numbers is stopped, and those who were looked for see it', async () => {
-    const [theirs = ''] = await home.addMembers('丙村党支部', 1)
-    const superior = await home.signIn('ORG_DEPARTMENT', '省委')
+    const [theirs = ''] = await testApp.addMembers('丙村党支部', 1)
+    const superior = await testApp.signIn('ORG_DEPARTMENT', '省委')
     const { identityNumber } = await superior.call(revealIdentity, {
-      params: { organisationId: home.node('丙村党支部').id, memberId: theirs },
+      params: { organisationId: testApp.node('丙村党支部').id, memberId: theirs },
       purpose: '核对',
     })
-    const curious = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const curious = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
     const codes: string[] = []
     for (let n = 0; n < 12; n += 1)
       codes.push(
-        await registerMembers(curious, home.node('甲村党支部'), 1, { identityNumber }).then(
+        await registerMembers(curious, testApp.node('甲村党支部'), 1, { identityNumber }).then(
           String,
           (error: Error) => /"code":"(\w+)"/.exec(error.message)?.[1] ?? '',
         ),
       )
     expect(codes).toEqual([...Array.from({ length: 10 }, () => 'IDENTITY_NUMBER_TAKEN'), 'TOO_MANY_ATTEMPTS', 'TOO_MANY_ATTEMPTS'])
     // Was: beyond the limit a number of nobody was still taken, which told them apart.
-    await expect(registerMembers(curious, home.node('甲村党支部'), 1)).rejects.toThrow('TOO_MANY_ATTEMPTS')
-    const seen = await home.signIn('MEMBER', '丙村党支部', { memberId: theirs })
+    await expect(registerMembers(curious, testApp.node('甲村党支部'), 1)).rejects.toThrow('TOO_MANY_ATTEMPTS')
+    const seen = await testApp.signIn('MEMBER', '丙村党支部', { memberId: theirs })
     const { items } = await seen.call(listWhoLooked)
     // Was: each a row of its own, and a hundred of them pushed out the one that matters.
     expect(items.filter(({ operation }) => operation === 'members.putMember').map(({ times }) => times)).toContain(10)
   })
 
   test('a number of a pass that is tried counts too', async () => {
-    const host = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const host = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const tried = new Set<number>()
     for (let n = 0; n < 62; n += 1) {
       const presented = `530602-0000-${String(n).padStart(4, '0')}`
       const { status } = await host.ask(takeIn, {
-        params: { organisationId: home.node('甲镇党委').id, stepId: randomUUID() },
+        params: { organisationId: testApp.node('甲镇党委').id, stepId: randomUUID() },
         body: { presented, on: '2026-01-01' },
       })
       tried.add(status)
@@ -498,15 +500,15 @@ describe('whoever asks for much waits behind themselves', () => {
   let secretary: Person
   let params: { organisationId: string; gatheringId: string }
   beforeAll(async () => {
-    const branch = home.node('甲村党支部')
-    secretary = await home.signIn('BRANCH_SECRETARY', branch)
-    await home.addMembers(branch, 3)
+    const branch = testApp.node('甲村党支部')
+    secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
+    await testApp.addMembers(branch, 3)
     params = (await beginThemeDay(secretary, branch)).params
   })
 
   // Was: 46 papers asked by one member filled every place; all others got 503.
   test('46 papers of one member, and another gets theirs', async () => {
-    const other = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const other = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
     const ask = (person: Person) => person.ask(getPaper, { params, query: { kind: 'SIGN_IN_SHEET' } })
     const many = Array.from({ length: 46 }, () => ask(secretary))
     expect((await ask(other)).status).toBe(200)
@@ -522,7 +524,7 @@ describe('whoever asks for much waits behind themselves', () => {
         .png()
         .toBuffer()
     const [large, small] = await Promise.all([plain(7000), plain(50)])
-    const other = await home.signIn('MEMBER', '甲村党支部')
+    const other = await testApp.signIn('MEMBER', '甲村党支部')
     const put = (person: Person, body: Buffer) => person.ask(putFile, { params: { fileId: randomUUID() }, query: { name: 'a.png' }, body })
     // Three of them, so that a slow moment on this machine does not decide who is first.
     let done = 0
@@ -536,7 +538,7 @@ describe('whoever asks for much waits behind themselves', () => {
 describe('what is signed comes from the configuration', () => {
   // Was: without PUBLIC_URL the Host header of a request became the issuer of a signed pass.
   test('a request cannot name the issuer', async () => {
-    const answer = await home.house.app.inject({
+    const answer = await testApp.app.http.inject({
       url: '/.well-known/jwt-vc-issuer',
       headers: { host: 'evil.example', 'x-forwarded-host': 'evil.example' },
     })
@@ -549,11 +551,11 @@ describe('text and depth are judged at the door', () => {
   const title = '主题\u0007党日\u202E\u0000'
   // Was: a control character in a title broke the Excel file; JSON nested 5,000 deep in an act answered 500.
   test('what nobody sees is taken out, whatever the operation; what cannot be kept is named', async () => {
-    const secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
     const put = (said: string) =>
-      home.house.app.inject({
+      testApp.app.http.inject({
         method: 'PUT',
-        url: `/api/organisations/${home.node('甲村党支部').id}/gatherings/${randomUUID()}`,
+        url: `/api/organisations/${testApp.node('甲村党支部').id}/gatherings/${randomUUID()}`,
         headers: secretary.headers,
         payload: {
           title: said,
@@ -571,9 +573,9 @@ describe('text and depth are judged at the door', () => {
   })
 
   test('an act with anything nested 5,000 deep is refused by name', async () => {
-    const person = await home.signIn('MEMBER', '甲村党支部')
+    const person = await testApp.signIn('MEMBER', '甲村党支部')
     const deep = `{"operation":"x","seq":1,"deviceAt":"2026-01-01T00:00:00Z","body":${'['.repeat(5000)}${']'.repeat(5000)}}`
-    const answer = await home.house.app.inject({
+    const answer = await testApp.app.http.inject({
       method: 'PUT',
       url: `/api/me/acts/${randomUUID()}`,
       headers: { ...person.headers, 'content-type': 'application/json' },
@@ -584,10 +586,10 @@ describe('text and depth are judged at the door', () => {
 
   // Was: bodies were read and judged before it was known who sent them: a stranger with 16 connections stopped the whole platform.
   test('what is too much is refused before it is read, and in a short answer', async () => {
-    const person = await home.signIn('MEMBER', '甲村党支部')
+    const person = await testApp.signIn('MEMBER', '甲村党支部')
     const fields = (count: number) => `{${Array.from({ length: count }, (_, n) => `"k${n}":1`).join()}}`
     const send = async (url: string, payload: string, headers = {}) => {
-      const answer = await home.house.app.inject({
+      const answer = await testApp.app.http.inject({
         method: 'POST',
         url,
         headers: { 'content-type': 'application/json', ...headers },
@@ -605,7 +607,7 @@ describe('text and depth are judged at the door', () => {
 
   // Was: files that people had sent could be read by every account of the machine.
   test('files are for the platform alone', async () => {
-    const folder = join(home.dataDir, 'files')
+    const folder = join(testApp.dataDir, 'files')
     const found = await readdir(folder, { recursive: true })
     expect(found.length).toBeGreaterThan(0)
     for (const name of ['', ...found]) expect((await stat(join(folder, name))).mode & 0o077, name).toBe(0)
@@ -615,8 +617,8 @@ describe('text and depth are judged at the door', () => {
 describe('one person holds up nobody else', () => {
   // Was: sixty lists of one person held every connection; everybody's lists waited for them.
   test('sixty lists of one person wait for each other, and another gets theirs', async () => {
-    const [busy, other] = [await home.signIn('BRANCH_SECRETARY', '甲村党支部'), await home.signIn('BRANCH_SECRETARY', '乙村党支部')]
-    const pool = openPool(home.url, 'owner', 1)
+    const [busy, other] = [await testApp.signIn('BRANCH_SECRETARY', '甲村党支部'), await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')]
+    const pool = openPool(testApp.url, 'owner', 1)
     const [locked, done] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
     const lock = transact(pool, async (ctx) => {
       await ctx.query(sql`lock table platform.notification in access exclusive mode`)
@@ -625,8 +627,8 @@ describe('one person holds up nobody else', () => {
     })
     await locked.promise
     const many = Array.from({ length: 60 }, () => busy.ask(listNotifications))
-    await expect.poll(() => home.house.pool.load().total - home.house.pool.load().idle).toBeGreaterThan(2)
-    expect((await other.ask(listMembers, { params: { organisationId: home.node('乙村党支部').id } })).status).toBe(200)
+    await expect.poll(() => testApp.app.pool.load().total - testApp.app.pool.load().idle).toBeGreaterThan(2)
+    expect((await other.ask(listMembers, { params: { organisationId: testApp.node('乙村党支部').id } })).status).toBe(200)
     done.resolve()
     await lock
     await pool.end()
@@ -636,7 +638,7 @@ describe('one person holds up nobody else', () => {
   // Was: four hundred codes for made-up numbers went first, and those of real people waited for the next minutes.
   test('to numbers of nobody few codes leave for one place, and the answer is the same', async () => {
     const [phone = ''] = await owners(1)
-    const ask = (to: string) => home.stranger.ask(requestCode, { body: { phone: to }, from: '10.12.0.1' })
+    const ask = (to: string) => testApp.stranger.ask(requestCode, { body: { phone: to }, from: '10.12.0.1' })
     const nobodys = Array.from({ length: 210 }, number)
     const answers = [await ask(phone)]
     for (let from = 0; from < nobodys.length; from += 70) answers.push(...(await Promise.all(nobodys.slice(from, from + 70).map(ask))))
@@ -649,8 +651,8 @@ describe('one person holds up nobody else', () => {
     const [mine = '', ...theirs] = await owners(71)
     const sent = () => gateway.sent.filter(({ phone }) => theirs.includes(phone)).length
     gateway.isSlow = true
-    await Promise.all(theirs.map((phone) => home.stranger.ask(requestCode, { body: { phone }, from: '10.13.0.1' })))
-    await home.stranger.ask(requestCode, { body: { phone: mine }, from: '10.13.0.2' })
+    await Promise.all(theirs.map((phone) => testApp.stranger.ask(requestCode, { body: { phone }, from: '10.13.0.1' })))
+    await testApp.stranger.ask(requestCode, { body: { phone: mine }, from: '10.13.0.2' })
     await expect.poll(() => codeFor(mine)).not.toBe('')
     expect(sent()).toBeLessThan(70)
     release()
@@ -661,13 +663,13 @@ describe('one person holds up nobody else', () => {
 describe('over real connections', () => {
   let port: number
   beforeAll(async () => {
-    await home.house.app.listen({ port: 0, host: '127.0.0.1' })
-    port = (home.house.app.server.address() as AddressInfo).port
+    await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
+    port = (testApp.app.http.server.address() as AddressInfo).port
   })
 
   // Was: each was read as far as it came and kept, however many one person had begun.
   test('uploads that are never finished are refused before they are read; others send theirs', async () => {
-    const [slow, other] = [await home.signIn('MEMBER', '甲村党支部'), await home.signIn('MEMBER', '甲村党支部')]
+    const [slow, other] = [await testApp.signIn('MEMBER', '甲村党支部'), await testApp.signIn('MEMBER', '甲村党支部')]
     const send = (person: Person, length: number) => {
       const path = `/api/files/${randomUUID()}?name=a.txt`
       const headers = { ...person.headers, 'content-type': 'application/octet-stream', 'content-length': length }
@@ -695,8 +697,8 @@ describe('over real connections', () => {
 
   // Was: a stream went on for minutes after its listener had signed out.
   test('a stream ends with the sign-in it began with', async () => {
-    const listener = await home.signIn('ORG_DEPARTMENT', '省委')
-    const path = followHappenings.path.replace(':organisationId', home.node('省委').id)
+    const listener = await testApp.signIn('ORG_DEPARTMENT', '省委')
+    const path = followHappenings.path.replace(':organisationId', testApp.node('省委').id)
     const answer = await fetch(`http://127.0.0.1:${port}/api${path}`, { headers: listener.headers })
     expect(answer.status).toBe(200)
     await listener.call(signOut)

@@ -11,10 +11,10 @@ import { operations } from '#contract'
 import { getRegistration, takeMyStep, takeStep } from '#contract/party-life/floating'
 import type { Operation, Side } from '#contract/operation'
 import { disputeParticipation, getLedger, getMyLedger } from '#contract/party-life/participations'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { assigned, begun, bound, confirmed, departure, issued, openStory, registered, type Story, takenIn, today } from './floating.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let story: Story
 let ids: Record<string, string>
 
@@ -22,20 +22,20 @@ const year = today.slice(0, 4)
 const shared = operations.filter(({ path, access }) => 'within' in access && /:(registration|participation)Id/.test(path))
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  story = await openStory(place)
+  testApp = await createTestApp()
+  story = await openStory(testApp)
   const registrationId = await registered(story, story.memberId)
-  const passId = await issued(place, story, registrationId)
+  const passId = await issued(testApp, story, registrationId)
   await takenIn(story, await bound(story.member))
   await assigned(story, registrationId)
   await confirmed(story, await begun(story))
-  await place.catchUp()
+  await testApp.catchUp()
   const { participations } = await story.member.call(getMyLedger, { params: { year: Number(year) } })
   const participationId = participations[0]?.id ?? ''
   await story.member.call(disputeParticipation, { params: { participationId }, body: { text: '我在场' } })
   ids = { registrationId, passId, participationId, year }
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 /** What each operation takes, so that it is refused for the side and for nothing else. */
 const bodies = (): Record<string, unknown> => ({
@@ -48,7 +48,7 @@ const bodies = (): Record<string, unknown> => ({
 async function knock(person: Person, operation: Operation, at: string): Promise<string> {
   const names = [...operation.path.matchAll(/:([A-Za-z]+)/g)].map((match) => match[1] ?? '')
   const params = Object.fromEntries(
-    names.map((name) => [name, name === 'organisationId' ? place.node(at).id : (ids[name] ?? randomUUID())]),
+    names.map((name) => [name, name === 'organisationId' ? testApp.node(at).id : (ids[name] ?? randomUUID())]),
   )
   const body = bodies()[operation.id]
   const answer = await person.ask(operation, { params, ...(body === undefined ? {} : { body: body as never }) })
@@ -110,7 +110,7 @@ test('a host of before and somebody who never was one learn nothing of it', asyn
   const strangers = [
     { role: 'BRANCH_SECRETARY', person: story.hostBranch, at: '丙村党支部' },
     { role: 'COMMITTEE_ADMIN', person: story.hostCommittee, at: '乙镇党委' },
-    { role: 'BRANCH_SECRETARY', person: await place.signIn('BRANCH_SECRETARY', '乙村党支部'), at: '乙村党支部' },
+    { role: 'BRANCH_SECRETARY', person: await testApp.signIn('BRANCH_SECRETARY', '乙村党支部'), at: '乙村党支部' },
   ]
   const seen: string[] = []
   for (const operation of shared.filter(({ path }) => path.includes(':registrationId'))) {

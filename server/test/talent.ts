@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { openMyCase } from '#contract/core/cases'
 import { declareTies, listMyReviews, putVerdict } from '#contract/intranet/judging'
-import type { OpenTestHouse, Person } from '#test-app'
+import type { TestApp, Person } from '#test-app'
 import type { Node } from '#platform'
 import { checkCharacter } from '#rules'
 import { chosen, type Desk, deskAt } from './offices.ts'
@@ -10,14 +10,14 @@ import { chosen, type Desk, deskAt } from './offices.ts'
 export type TalentDesks = Record<'employer' | 'county' | 'prefecture', Desk>
 
 /** Those who recommend and check in 金平县. */
-export const talentDesks = async (outer: OpenTestHouse): Promise<TalentDesks> => ({
+export const talentDesks = async (outer: TestApp): Promise<TalentDesks> => ({
   employer: await deskAt(outer, '赵卫健', '532530000000', 'HEALTH'),
   county: await deskAt(outer, '钱人社', '532530000000', 'LABOUR'),
   prefecture: await deskAt(outer, '孙州人社', '532500000000', 'LABOUR'),
 })
 
 /** A doctor of the county's hospital applies. @param n which of the people nobody can be, 1 to 9 @returns the case */
-export async function applyAsTalent(outer: OpenTestHouse, desks: TalentDesks, applicant: Person, name: string, n: number): Promise<string> {
+export async function applyAsTalent(outer: TestApp, desks: TalentDesks, applicant: Person, name: string, n: number): Promise<string> {
   const digits = `5300001900010100${n}`
   const answers = {
     person: { name, identityNumber: `${digits}${checkCharacter(digits)}`, phone: '' },
@@ -39,7 +39,7 @@ export async function checkTalent({ employer, county, prefecture }: TalentDesks,
 }
 
 /** An expert of the office who has declared their unit. */
-export async function reviewerAt(inner: Pick<OpenTestHouse, 'signIn'>, office: Node, name: string, unit: string): Promise<Person> {
+export async function reviewerAt(inner: Pick<TestApp, 'signIn'>, office: Node, name: string, unit: string): Promise<Person> {
   const reviewer = await inner.signIn('EXPERT', office, { name })
   await reviewer.call(declareTies, { params: { organisationId: office.id }, body: { unit, ties: '' } })
   return reviewer

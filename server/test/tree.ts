@@ -4,7 +4,7 @@ import { addOrganisations, type Kind, pathUnder, recountAll } from '#modules/dir
 import type { Context, Node } from '#platform'
 
 /** One organisation of a tree; names are unique in it, superiors come first. */
-export interface Planted {
+export interface TestOrganisation {
   name: string
   kind: Kind
   above: string | null
@@ -14,7 +14,7 @@ export interface Planted {
 }
 
 /** A province, two counties in two prefectures, and branches in three townships. */
-export const smallTree: readonly Planted[] = [
+export const smallTree: readonly TestOrganisation[] = [
   { name: '省委', kind: 'LOCAL_COMMITTEE', above: null, county: '530000' },
   { name: '甲县委', kind: 'LOCAL_COMMITTEE', above: '省委', county: '532530' },
   { name: '乙县委', kind: 'LOCAL_COMMITTEE', above: '省委', county: '530602' },
@@ -26,7 +26,7 @@ export const smallTree: readonly Planted[] = [
 ]
 
 /** Plants a tree. @returns the organisations by name */
-export async function plantTree(ctx: Context, tree: readonly Planted[]): Promise<Map<string, Node>> {
+export async function plantTree(ctx: Context, tree: readonly TestOrganisation[]): Promise<Map<string, Node>> {
   const nodes = new Map<string, Node>()
   for (const { name, kind, above, county } of tree) {
     const id = randomUUID()

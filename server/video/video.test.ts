@@ -9,7 +9,7 @@ import { BufferSource, Input, WEBM } from 'mediabunny'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
 import type { FromPage } from '#contract/video'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { clockAhead, setClock } from '#platform'
 import { joinLightly } from '../test/lightClient.ts'
 import { withoutCandidates } from './media/sdp.ts'
@@ -17,15 +17,15 @@ import { rtcp, types } from './media/rtcp.ts'
 import { Stream } from './media/uplink.ts'
 import type { Grant, Video, VideoEvent } from './index.ts'
 
-let t: OpenTestHouse
+let t: TestApp
 let video: Video
 let url: string
 const events: (VideoEvent & { playsFor?: number })[] = []
 
 beforeAll(async () => {
-  t = await openTestHouse()
-  url = await t.house.app.listen({ port: 0, host: '127.0.0.1' })
-  video = t.house.services.video as Video
+  t = await createTestApp()
+  url = await t.app.http.listen({ port: 0, host: '127.0.0.1' })
+  video = t.app.services.video as Video
   video.listen(async (event) => {
     if (event.type !== 'recorded') return void events.push(event)
     const input = new Input({ source: new BufferSource(await readFile(event.path)), formats: [WEBM] })

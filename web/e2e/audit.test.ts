@@ -6,30 +6,30 @@
 import pg from 'pg'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { barriers, type Faces, keepPicture, openFaces, settled, toPage } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, settled, toPage } from './testSite.ts'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 }, 180_000)
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 const rows = (page: Page) => page.locator('.rows tbody tr')
 
 async function asOwner(query: string): Promise<void> {
-  const owner = new pg.Client({ connectionString: faces.databaseUrl })
+  const owner = new pg.Client({ connectionString: site.databaseUrl })
   await owner.connect()
   await owner.query(query)
   await owner.end()
 }
 
 test('the auditor finds who opened a member, and what was changed in the database itself', { timeout: 300_000 }, async () => {
-  const secretary = await faces.openAs('李阿普', '/console', { size: 'console' })
+  const secretary = await site.openAs('李阿普', '/console', { size: 'console' })
   await toPage(secretary, '党员')
   await rows(secretary).nth(2).click()
   await secretary.locator('.member-name').waitFor()
 
-  const page = await faces.openAs('吴凯', '/console', { size: 'console' })
+  const page = await site.openAs('吴凯', '/console', { size: 'console' })
   await toPage(page, '安全')
   await rows(page).first().waitFor()
   await page.getByRole('searchbox', { name: '谁办的' }).fill('李阿普')
@@ -40,8 +40,8 @@ test('the auditor finds who opened a member, and what was changed in the databas
   await opened.focus()
   await page.keyboard.press('Enter')
   await page.locator('.beside-record').getByText('members.getMember').waitFor()
-  expect(await barriers(page)).toEqual([])
-  await keepPicture(page, 'console-audit')
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'console-audit')
   // Closed by its button too, one goes on at the row. Seen to fail: the focus was nowhere.
   await page.locator('.beside-record').getByRole('button', { name: '关闭' }).click()
   await page.locator('.beside-record').waitFor({ state: 'detached' })
@@ -52,7 +52,7 @@ test('the auditor finds who opened a member, and what was changed in the databas
   await page.getByText('时间：最早 至 现在').waitFor()
   await page.getByText('条件：谁办的 李阿普').waitFor()
   await page.getByText(/^吴凯打印/).waitFor()
-  await keepPicture(page, 'console-audit-print')
+  await saveScreenshot(page, 'console-audit-print')
   await page.emulateMedia({ media: 'screen' })
 
   await page.getByRole('link', { name: '审计见证' }).click()
@@ -68,23 +68,23 @@ test('the auditor finds who opened a member, and what was changed in the databas
   await page.getByText(/处不符/).waitFor()
   await page.getByText('内容被改动').first().click()
   await page.getByText('只有直接操作数据库的人才能改').first().waitFor()
-  expect(await barriers(page)).toEqual([])
-  await keepPicture(page, 'console-audit-witness')
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'console-audit-witness')
   await page.locator('.witness-report details a').first().click()
   await page.locator('.beside-record').getByText('别人').waitFor()
 
-  const dark = await faces.openAs('吴凯', '/console/audit/witness', { size: 'console', theme: 'dark' })
+  const dark = await site.openAs('吴凯', '/console/audit/witness', { size: 'console', theme: 'dark' })
   await dark.getByText(/处不符/).waitFor()
-  await keepPicture(dark, 'console-audit-witness-dark')
-  await dark.goto(`${faces.url}/console/audit?person=${encodeURIComponent('谁也不是')}`)
+  await saveScreenshot(dark, 'console-audit-witness-dark')
+  await dark.goto(`${site.url}/console/audit?person=${encodeURIComponent('谁也不是')}`)
   await dark.getByText('没有符合的记录').waitFor()
-  await dark.goto(`${faces.url}/console/audit`)
+  await dark.goto(`${site.url}/console/audit`)
   await rows(dark).first().waitFor()
-  expect(await barriers(dark)).toEqual([])
-  await keepPicture(dark, 'console-audit-dark')
+  expect(await a11yViolations(dark)).toEqual([])
+  await saveScreenshot(dark, 'console-audit-dark')
 })
 
 test('somebody else has no such page', { timeout: 120_000 }, async () => {
-  const page = await faces.openAs('何明辉', '/console/audit', { size: 'console' })
+  const page = await site.openAs('何明辉', '/console/audit', { size: 'console' })
   await expect.poll(() => page.getByText('您的岗位只管机器').count()).toBe(1)
 })

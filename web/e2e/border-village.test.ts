@@ -16,7 +16,7 @@ import { demoId } from '#modules/directory/organisations'
 import { type Context, sql, transact } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { launch, noOldChromium } from './browser.ts'
-import { barriers, type Faces, keepPicture, openFaces } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 import { ask, dayMilliseconds, Phone, type PhoneOf } from './phone.ts'
 
 const organisationId = demoId('branch', '隔界村')
@@ -25,20 +25,20 @@ const numbers = { recorder: '19900000002', onTheWay: '19900000004', inTheField: 
 const names = { recorder: '白云芬', onTheWay: '盘文亮', inTheField: '刀玉香' }
 const days = 7
 
-let faces: Faces
+let site: TestSite
 /** Of the three phones: as old as in villages where there is such a browser. The page in the town is in one of today. */
 let browser: Browser
 /** The day of the story with this number, counted so that the last is today. */
 let dayNumber: (n: number) => string
 beforeAll(async () => {
-  faces = await openFaces({ dutyDue: true })
-  browser = noOldChromium === undefined ? await launch([], 'old') : faces.browser
+  site = await createTestSite({ dutyDue: true })
+  browser = noOldChromium === undefined ? await launch([], 'old') : site.browser
   const today = dayOf(new Date())
   dayNumber = (n) => addDays(today, n - days)
 })
 afterAll(async () => {
   await browser.close()
-  await faces.close()
+  await site.close()
 })
 
 const momentOn = (n: number, time: string) => Date.parse(`${dayNumber(n)}T${time}:00+08:00`)
@@ -74,14 +74,14 @@ const dutiesNow = (ctx: Context) =>
 async function dutiesAgain(ctx: Context): Promise<Owed[]> {
   await ctx.query(sql`delete from duties.duty where organisation_id = ${organisationId}`)
   await ctx.query(sql`update duties.outlook set look_again_on = '2000-01-01' where organisation_id = ${organisationId}`)
-  const jobs = duties.jobs?.(faces.house.services) ?? []
+  const jobs = duties.jobs?.(site.app.services) ?? []
   for (const job of jobs) if (job.name === 'duties.turnTheDay' && 'work' in job) await job.work(ctx, {})
   return dutiesNow(ctx)
 }
 
 /** Receipts of the owners of these three phones, whatever they were sent by. */
 const receipts = () =>
-  transact(faces.house.jobsPool, (ctx) =>
+  transact(site.app.jobsPool, (ctx) =>
     ctx.query(sql<{ id: string; operation: string; outcome: string }>`
       select id, operation, outcome from sync.act
       where account_id in (select id from platform.account where name = any(${Object.values(names)}::text[])) order by received_at, seq`),
@@ -89,7 +89,7 @@ const receipts = () =>
 
 /** How often things happened to the gathering. */
 const happened = (gatheringId: string) =>
-  transact(faces.house.jobsPool, async (ctx) => {
+  transact(site.app.jobsPool, async (ctx) => {
     const rows = await ctx.query(sql<{ type: string; count: number }>`
       select type, count(*)::int as count from platform.event
       where (subject_id = ${gatheringId} or data ->> 'gatheringId' = ${gatheringId}) group by 1 order by 1`)
@@ -118,7 +118,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   const firstDay = Date.now() - days * dayMilliseconds
 
   // Day 0, in range: the recorder plans a theme day for day 3; three phones put away what they need.
-  const phoneOf = (of: PhoneOf) => Phone.open({ browser, url: faces.url }, of)
+  const phoneOf = (of: PhoneOf) => Phone.open({ browser, url: site.url }, of)
   const [recorder, onTheWay, inTheField] = await Promise.all([
     phoneOf({ number: numbers.recorder, ahead: 0, at: firstDay }),
     phoneOf({ number: numbers.onTheWay, ahead: 2 * dayMilliseconds, at: firstDay }),
@@ -129,10 +129,10 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   for (const phone of phones) await phone.isReady(gatheringId)
   await onTheWay.go('/sync')
   await onTheWay.page.getByText('本机时钟快了约2天').waitFor()
-  await keepPicture(onTheWay.page, 'border-0-clock-ahead')
+  await saveScreenshot(onTheWay.page, 'border-0-clock-ahead')
   await recorder.go(address)
   await recorder.page.getByText('已通知').first().waitFor()
-  await keepPicture(recorder.page, 'border-0-in-range')
+  await saveScreenshot(recorder.page, 'border-0-in-range')
   for (const phone of phones) await phone.leave()
 
   // Day 1: the recorder, out of range, changes title and time. In the town the secretary changes place and time.
@@ -141,20 +141,20 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   await onTheWay.page.getByRole('button', { name: '我会到' }).click()
   await onTheWay.page.getByText('说了会到').waitFor()
   await truth(onTheWay.page).getByText('本地已存 1 项').waitFor()
-  await keepPicture(onTheWay.page, 'border-1-coming')
+  await saveScreenshot(onTheWay.page, 'border-1-coming')
   await recorder.go(`${address}/edit`)
   await recorder.page.getByLabel('标题').fill('主题党日：界碑、水渠和护林')
   await recorder.page.getByLabel('几点开始').fill('20:00')
   await recorder.page.getByRole('button', { name: '存下', exact: true }).click()
   await recorder.page.getByRole('heading', { name: '主题党日：界碑、水渠和护林' }).waitFor()
-  await keepPicture(recorder.page, 'border-1-recorder-changed')
-  const town = await faces.openAs(secretary, '/')
-  await town.goto(`${faces.url}${address}/edit`)
+  await saveScreenshot(recorder.page, 'border-1-recorder-changed')
+  const town = await site.openAs(secretary, '/')
+  await town.goto(`${site.url}${address}/edit`)
   await town.getByLabel('地点').fill('界河边的小广场')
   await town.getByLabel('几点开始').fill('19:00')
   await town.getByRole('button', { name: '存下', exact: true }).click()
   await town.getByText('界河边的小广场').first().waitFor()
-  await keepPicture(town, 'border-1-secretary-changed')
+  await saveScreenshot(town, 'border-1-secretary-changed')
 
   // Day 2: one member asks for leave.
   for (const phone of phones) await phone.wait(momentOn(2, '12:00'))
@@ -163,8 +163,8 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   await inTheField.page.getByRole('button', { name: '请假', exact: true }).click()
   await inTheField.page.locator('.my-line').getByText('请假 · 工作').waitFor()
   await truth(inTheField.page).getByText('本地已存 1 项').waitFor()
-  await keepPicture(inTheField.page, 'border-2-leave')
-  expect(await barriers(inTheField.page)).toEqual([])
+  await saveScreenshot(inTheField.page, 'border-2-leave')
+  expect(await a11yViolations(inTheField.page)).toEqual([])
 
   // Day 3: nine are in the room, one speaks from the way.
   for (const phone of phones) await phone.wait(momentOn(3, '20:05'))
@@ -174,7 +174,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   await onTheWay.page.locator('.said').getByText('七号界碑完好').waitFor()
   await truth(onTheWay.page).getByText('本地已存 2 项').waitFor()
   await onTheWay.page.locator('.said').scrollIntoViewIfNeeded()
-  await keepPicture(onTheWay.page, 'border-3-from-the-way')
+  await saveScreenshot(onTheWay.page, 'border-3-from-the-way')
   await recorder.go(address)
   await recorder.page.getByRole('button', { name: '开始', exact: true }).click()
   await recorder.page.getByRole('link', { name: '记名单' }).click()
@@ -186,7 +186,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   }
   await recorder.page.getByText('实到 9').waitFor()
   await recorder.page.getByText('9 人已存在本机').waitFor()
-  await keepPicture(recorder.page, 'border-3-roll')
+  await saveScreenshot(recorder.page, 'border-3-roll')
   await recorder.page.getByRole('link', { name: '写记录' }).click()
   await recorder.page.getByLabel('说了什么、怎么定的').first().fill('两人一组，逢五巡查；')
   await recorder.page.getByText('已存在这部手机里').waitFor()
@@ -198,14 +198,14 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   const note = recorder.page.getByLabel('说了什么、怎么定的').first()
   expect(await note.inputValue()).toBe('两人一组，逢五巡查；')
   expect(await recorder.outbox()).toEqual(rollCalled)
-  await keepPicture(recorder.page, 'border-3-killed')
+  await saveScreenshot(recorder.page, 'border-3-killed')
   await note.fill('两人一组，逢五巡查；护林防火一并看。')
   await recorder.page.getByLabel('说了什么、怎么定的').nth(1).fill('先修上段，周六出工。')
   await recorder.page.getByLabel('结束', { exact: true }).fill('21:10')
   await recorder.page.getByRole('button', { name: '签名并存下' }).click()
   await recorder.page.locator('.meeting-state').waitFor()
-  await keepPicture(recorder.page, 'border-3-recorded')
-  expect(await barriers(recorder.page)).toEqual([])
+  await saveScreenshot(recorder.page, 'border-3-recorded')
+  expect(await a11yViolations(recorder.page)).toEqual([])
 
   // Day 5: what was done on the way is packed and handed over; its carrier reaches the town first.
   for (const phone of phones) await phone.wait(momentOn(5, '10:00'))
@@ -213,7 +213,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   await onTheWay.page.getByText('本机有 2 件事还没送到平台').waitFor()
   await onTheWay.page.getByRole('button', { name: '打成包裹' }).click()
   await onTheWay.page.locator('.codes').waitFor()
-  await keepPicture(onTheWay.page, 'border-5-packed')
+  await saveScreenshot(onTheWay.page, 'border-5-packed')
   const [file] = await Promise.all([
     onTheWay.page.waitForEvent('download'),
     onTheWay.page.getByRole('button', { name: '存成文件' }).click(),
@@ -222,7 +222,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   await inTheField.go('/carry/others')
   await inTheField.page.locator('input[type=file]').setInputFiles({ name: 'p.txt', mimeType: 'text/plain', buffer: sealed })
   await inTheField.page.getByText('还没有送到').waitFor()
-  await keepPicture(inTheField.page, 'border-5-carried')
+  await saveScreenshot(inTheField.page, 'border-5-carried')
   const outboxes = await Promise.all(phones.map((phone) => phone.outbox()))
   const [ofRecorder = [], ofWay = [], ofField = []] = outboxes
   expect(ofWay).toHaveLength(2)
@@ -233,7 +233,7 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   await inTheField.page.getByText(/平台 .* 收到，共 2 件/).waitFor({ timeout: 30_000 })
   await inTheField.go('/sync')
   await inTheField.page.getByText('都已送到平台').waitFor({ timeout: 30_000 })
-  await keepPicture(inTheField.page, 'border-5-delivered')
+  await saveScreenshot(inTheField.page, 'border-5-delivered')
   expect(new Set((await receipts()).map(({ id }) => id))).toEqual(new Set([...ofWay, ...ofField]))
 
   // Day 7: all are in range. What was carried is sent once more by the phone it was done on.
@@ -244,36 +244,36 @@ test('seven days offline: every act is on record exactly once, and the duties ar
   await onTheWay.comeBack()
   await onTheWay.go('/sync')
   await onTheWay.page.getByText('都已送到平台').waitFor({ timeout: 30_000 })
-  await keepPicture(onTheWay.page, 'border-7-sent-again')
+  await saveScreenshot(onTheWay.page, 'border-7-sent-again')
   expect(await receipts()).toHaveLength(ofWay.length + ofField.length)
   expect(await recorder.outbox()).toEqual(ofRecorder)
   await recorder.comeBack()
   await recorder.go('/sync')
   await recorder.page.getByText('都已送到平台').waitFor({ timeout: 30_000 })
   await recorder.page.getByText('“开始时间”两边都改过').waitFor()
-  expect(await barriers(recorder.page)).toEqual([])
-  await keepPicture(recorder.page, 'border-7-told')
+  expect(await a11yViolations(recorder.page)).toEqual([])
+  await saveScreenshot(recorder.page, 'border-7-told')
 
   // Both sides changed the time: the recorder decides. The words from the way count as present.
   await recorder.page.getByRole('link', { name: '两边都改过的地方' }).click()
   await recorder.page.getByText('平台上已记录的').waitFor()
   await expect.poll(() => recorder.page.getByRole('button', { name: '用已记录的' }).count()).toBe(1)
-  await keepPicture(recorder.page, 'border-7-conflict')
-  expect(await barriers(recorder.page)).toEqual([])
+  await saveScreenshot(recorder.page, 'border-7-conflict')
+  expect(await a11yViolations(recorder.page)).toEqual([])
   await recorder.page.getByRole('button', { name: '用已记录的' }).click()
   await recorder.page.getByText('没有等您决定的地方').waitFor()
   await recorder.go(address)
   await recorder.page.getByRole('button', { name: '计为线上到会' }).click()
   await recorder.page.getByText('已计为线上到会').waitFor()
-  await keepPicture(recorder.page, 'border-7-counted')
+  await saveScreenshot(recorder.page, 'border-7-counted')
 
   // The secretary confirms.
-  await town.goto(`${faces.url}${address}`)
+  await town.goto(`${site.url}${address}`)
   await town.getByRole('button', { name: '确认', exact: true }).click()
   await town.getByRole('dialog').getByRole('button', { name: '确认', exact: true }).click()
   await town.getByRole('heading', { name: '这次活动完成了' }).waitFor()
-  await keepPicture(town, 'border-7-confirmed')
-  expect(await barriers(town)).toEqual([])
+  await saveScreenshot(town, 'border-7-confirmed')
+  expect(await a11yViolations(town)).toEqual([])
 
   // On record: what each phone held, each act once, as it was told.
   const done = await receipts()
@@ -306,20 +306,20 @@ test('seven days offline: every act is on record exactly once, and the duties ar
 
   // The duty of the month is met by it, and all duties are what the records say.
   const met = (duty: Owed) => duty.ruleId === 'MEET-THEME' && duty.period === dayNumber(3).slice(0, 7)
-  const { jobsPool } = faces.house
+  const { jobsPool } = site.app
   await expect
     .poll(async () => (await transact(jobsPool, dutiesNow)).find(met))
     .toMatchObject({ state: 'MET', gatheringIds: expect.arrayContaining([gatheringId]) as unknown })
   const stored = await transact(jobsPool, dutiesNow)
   expect(stored.length).toBeGreaterThan(0)
   expect(await transact(jobsPool, dutiesAgain)).toEqual(stored)
-  await town.goto(`${faces.url}/`)
+  await town.goto(`${site.url}/`)
   await town.locator('.duty-card').first().waitFor()
-  await keepPicture(town, 'border-8-duties')
+  await saveScreenshot(town, 'border-8-duties')
 })
 
 test('two marks of one person within half a second both hold', async () => {
-  const page = await faces.openAs(names.recorder, '/')
+  const page = await site.openAs(names.recorder, '/')
   const gatheringId = crypto.randomUUID()
   await planThemeDay(page, gatheringId, Date.now() - 600_000)
   await ask(page, 'PUT', `${path(gatheringId)}/start`, { at: new Date().toISOString() })
@@ -330,7 +330,7 @@ test('two marks of one person within half a second both hold', async () => {
     await both.promise
     await route.continue()
   })
-  await page.goto(`${faces.url}/meetings/${organisationId}/${gatheringId}/roll`)
+  await page.goto(`${site.url}/meetings/${organisationId}/${gatheringId}/roll`)
   const member = page.locator('.names button', { hasText: names.onTheWay })
   await member.click()
   await truth(page).getByText('本地已存 1 项').waitFor()

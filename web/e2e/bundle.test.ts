@@ -7,18 +7,18 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, inject, test } from 'vitest'
 import { innerIn, innerSentences } from '../../server/test/intranetIsolation.ts'
-import { type Faces, openFaces } from './testSite.ts'
+import { type TestSite, createTestSite } from './testSite.ts'
 
 const mostKilobytes = 200
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 test(`a first visit to the phone app fetches at most ${mostKilobytes} KB of script and style, gzip`, async () => {
-  const page = await faces.open('/')
+  const page = await site.open('/')
   const fetched = new Map<string, Promise<Buffer>>()
   page.on('response', (response) => {
     if (['script', 'stylesheet'].includes(response.request().resourceType())) fetched.set(response.url(), response.body())

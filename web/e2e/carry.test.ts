@@ -12,20 +12,20 @@ import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { sql, transact } from '#platform'
 import { launch } from './browser.ts'
-import { barriers, type Faces, keepPicture, openFaces, tellTime } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, syncClock } from './testSite.ts'
 
 const recorder = '白云芬'
 const carrier = '盘文亮'
 const secretary = '李阿普'
 
-let faces: Faces
+let site: TestSite
 let folder: string
 let browser: Browser
 /** What the camera of every phone sees. */
 let film: string
 
 beforeAll(async () => {
-  faces = await openFaces({ offline: true })
+  site = await createTestSite({ offline: true })
   folder = await mkdtemp(join(tmpdir(), 'yigongli-film-'))
   film = join(folder, 'film.mjpeg')
   await show([await pictureOf('https://example.org/not-ours')])
@@ -37,7 +37,7 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   await browser.close()
-  await faces.close()
+  await site.close()
   await rm(folder, { recursive: true, force: true })
 })
 
@@ -51,9 +51,9 @@ async function phone(name: string): Promise<Page> {
     reducedMotion: 'reduce',
     permissions: ['camera'],
   })
-  await tellTime(context)
+  await syncClock(context)
   const page = await context.newPage()
-  await page.goto(faces.url)
+  await page.goto(site.url)
   await page.locator('.sign-in-demo button', { hasText: name }).first().click()
   await page.locator('.tabs').waitFor()
   // In range: the app itself, what its owner may see, and the keys are kept on the phone.
@@ -64,7 +64,7 @@ async function phone(name: string): Promise<Page> {
 }
 
 async function go(page: Page, path: string): Promise<void> {
-  await page.goto(`${faces.url}${path}`)
+  await page.goto(`${site.url}${path}`)
   await page.locator('.page main').waitFor()
 }
 
@@ -105,7 +105,7 @@ async function readPicture(picture: Buffer): Promise<string | undefined> {
 
 /** Acts with a receipt, and packages, as they stand on record. */
 const onRecord = () =>
-  transact(faces.house.jobsPool, (ctx) =>
+  transact(site.app.jobsPool, (ctx) =>
     ctx.get(sql<{ acts: number; packages: number; present: number }>`
       select (select count(*)::int from sync.act) as acts, (select count(*)::int from sync.package) as packages,
         (select count(*)::int from platform.event where type = 'meetings.gathering.rollCalled' and at > now() - interval '1 hour') as present`),
@@ -139,12 +139,12 @@ test('a package goes from phone to phone by codes, to the platform, and its rece
     .waitFor()
   await go(mine, '/carry')
   await mine.getByText(/本机有 [12] 件事还没送到平台/).waitFor()
-  expect(await barriers(mine)).toEqual([])
+  expect(await a11yViolations(mine)).toEqual([])
   await mine.getByRole('button', { name: '打成包裹' }).click()
   const series = mine.locator('.codes')
   await series.waitFor()
-  await keepPicture(mine, 'carry-codes')
-  expect(await barriers(mine)).toEqual([])
+  await saveScreenshot(mine, 'carry-codes')
+  expect(await a11yViolations(mine)).toEqual([])
   const shown = await codes(mine, series)
   for (const picture of shown) expect(await readPicture(picture)).toMatch(/^YGL:/)
   const [download] = await Promise.all([mine.waitForEvent('download'), mine.getByRole('button', { name: '存成文件' }).click()])
@@ -160,14 +160,14 @@ test('a package goes from phone to phone by codes, to the platform, and its rece
   await theirs.context().setOffline(true)
   await theirs.getByRole('button', { name: '扫码读取' }).click()
   await theirs.getByText('这不是本平台的交接码').waitFor()
-  await keepPicture(theirs, 'carry-foreign')
-  expect(await barriers(theirs)).toEqual([])
+  await saveScreenshot(theirs, 'carry-foreign')
+  expect(await a11yViolations(theirs)).toEqual([])
   await theirs.getByRole('button', { name: '不读了' }).click()
   await show([shown[0] ?? Buffer.alloc(0), await pictureOf('https://example.org/not-ours'), ...shown.slice(1).toReversed()])
   await theirs.getByRole('button', { name: '扫码读取' }).click()
   await theirs.getByRole('heading', { name }).waitFor({ timeout: 60_000 })
   await theirs.getByText('还没有送到').waitFor()
-  await keepPicture(theirs, 'carry-carried')
+  await saveScreenshot(theirs, 'carry-carried')
   expect(await onRecord()).toEqual(before)
 
   // In the town the carrier's phone delivers by itself.
@@ -176,15 +176,15 @@ test('a package goes from phone to phone by codes, to the platform, and its rece
   const after = await onRecord()
   expect(after.packages).toBe(before.packages + 1)
   await theirs.getByRole('button', { name: '出示回执' }).click()
-  await keepPicture(theirs, 'carry-receipt')
-  expect(await barriers(theirs)).toEqual([])
+  await saveScreenshot(theirs, 'carry-receipt')
+  expect(await a11yViolations(theirs)).toEqual([])
   await show(await codes(theirs, theirs.locator('.codes')))
 
   // Back in the village, still without a network, the recorder reads the receipt.
   await mine.getByRole('button', { name: '读回执' }).click()
   await mine.getByText('收到回执').waitFor({ timeout: 60_000 })
   await mine.getByText(/其中 [12] 件已有回执/).waitFor()
-  await keepPicture(mine, 'carry-received')
+  await saveScreenshot(mine, 'carry-received')
 
   // In range again the phone sends the same by itself: on record it stays once.
   await mine.context().setOffline(false)
@@ -192,7 +192,7 @@ test('a package goes from phone to phone by codes, to the platform, and its rece
   expect(await onRecord()).toEqual(after)
 
   // The file comes to the town too, whole and altered.
-  const office = await faces.openAs(secretary, '/console/me/carry', { size: 'console' })
+  const office = await site.openAs(secretary, '/console/me/carry', { size: 'console' })
   const input = office.locator('input[type=file]')
   const bring = (fileName: string, text: string) =>
     input.setInputFiles({ name: fileName, mimeType: 'text/plain', buffer: Buffer.from(text) })
@@ -202,7 +202,7 @@ test('a package goes from phone to phone by codes, to the platform, and its rece
   await office.getByText('包裹在路上被改动了').waitFor()
   await bring('c.txt', '会议记录')
   await office.getByText('不是本平台的交接包').waitFor()
-  await keepPicture(office, 'carry-console')
-  expect(await barriers(office)).toEqual([])
+  await saveScreenshot(office, 'carry-console')
+  expect(await a11yViolations(office)).toEqual([])
   expect(await onRecord()).toEqual(after)
 }, 300_000)

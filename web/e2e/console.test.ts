@@ -6,21 +6,21 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { timeOf } from '../shared/dates.ts'
-import { barriers, type Faces, inBothThemes, keepPicture, openFaces, toPage } from './testSite.ts'
+import { a11yViolations, type TestSite, checkBothThemes, saveScreenshot, createTestSite, toPage } from './testSite.ts'
 
 /** A story walks through many pages; on a busy machine each takes its time. */
 const storyMilliseconds = 300_000
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 }, 180_000)
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 const wide = { size: 'console' } as const
 
 async function openConsole(person: string, look: { theme?: 'light' | 'dark' } = {}, path = '/console'): Promise<Page> {
-  const page = await faces.openAs(person, path, { ...wide, ...look })
+  const page = await site.openAs(person, path, { ...wide, ...look })
   await page.locator('.selected-head h1').waitFor()
   return page
 }
@@ -101,13 +101,13 @@ test(
     const arithmetic = page.locator('.arithmetic')
     await arithmetic.getByText('应到 11 · 实到 2').waitFor()
     await arithmetic.getByText(/还差4人/).waitFor()
-    expect(await barriers(page)).toEqual([])
+    expect(await a11yViolations(page)).toEqual([])
     // The analysis may have taken the focus; the next of those not yet called has it again.
     await tabTo(page, /，应到$/)
     for (const key of ['1', '1', '1', '1', '1', '1', '1']) await page.keyboard.press(key)
     await arithmetic.getByText('应到 11 · 实到 9').waitFor()
     await arithmetic.getByText('支部党员大会 有效').waitFor()
-    await keepPicture(page, 'console-roll-call')
+    await saveScreenshot(page, 'console-roll-call')
 
     await tabTo(page, '主持人')
     await page.keyboard.press('ArrowDown')
@@ -124,8 +124,8 @@ test(
       .locator('.confirming')
       .getByText(/^等.+确认，已经通知/)
       .waitFor()
-    await keepPicture(page, 'console-minutes')
-    expect(await barriers(page)).toEqual([])
+    await saveScreenshot(page, 'console-minutes')
+    expect(await a11yViolations(page)).toEqual([])
 
     const secretary = await openConsole('李阿普', { theme: 'dark' }, new URL(page.url()).pathname)
     await tabTo(secretary, '确认记录')
@@ -136,8 +136,8 @@ test(
       .getByText(/20\d\d/)
       .first()
       .waitFor()
-    await keepPicture(secretary, 'console-confirmed-dark')
-    expect(await barriers(secretary)).toEqual([])
+    await saveScreenshot(secretary, 'console-confirmed-dark')
+    expect(await a11yViolations(secretary)).toEqual([])
     await tabTo(secretary, '写一条更正')
     await secretary.keyboard.press('Enter')
     await tabTo(secretary, '改为')
@@ -148,11 +148,11 @@ test(
     await secretary.getByText(/^已提交，等另一个人/).waitFor()
     // What two people vouched for is changed by two.
     // Was: the button on the phone opened the office face, cut off at the edge.
-    const other = await faces.openAs('白云芬', '/')
+    const other = await site.openAs('白云芬', '/')
     await other.locator('a[href*=agreements]').filter({ hasText: '去办' }).click()
     await other.getByText(/会议延长十分钟.*理由：漏记/).waitFor()
-    expect(await barriers(other)).toEqual([])
-    await keepPicture(other, 'mobile-agreements')
+    expect(await a11yViolations(other)).toEqual([])
+    await saveScreenshot(other, 'mobile-agreements')
     await other.getByRole('button', { name: '同意并办理' }).click()
     await other.getByText('没有等您同意的事').waitFor()
     await secretary.reload()
@@ -178,7 +178,7 @@ test(
     await page.keyboard.press('Enter')
     const form = page.locator('.member-form')
     await form.waitFor()
-    expect(await barriers(page)).toEqual([])
+    expect(await a11yViolations(page)).toEqual([])
     // Was: options without their words.
     expect(await form.innerText()).not.toContain('console.')
 
@@ -209,7 +209,7 @@ test(
     await page.getByLabel('身份证号').fill('530000190001010003')
     await form.locator('.buttons button').first().click()
     await form.locator('.field[data-wrong] .wrong').first().waitFor()
-    await keepPicture(page, 'console-member-wrong')
+    await saveScreenshot(page, 'console-member-wrong')
     await expect.poll(() => form.locator('.field[data-wrong]').count()).toBe(1)
     await form.locator('.buttons button', { hasText: '取消' }).click()
     await page.getByText('已丢弃未保存的内容').waitFor()
@@ -227,7 +227,7 @@ test(
     const conflict = other.locator('.conflict')
     await conflict.getByText('护边员').waitFor()
     await expect.poll(() => conflict.getByText('村医').count()).toBe(1)
-    await keepPicture(other, 'console-conflict')
+    await saveScreenshot(other, 'console-conflict')
     await conflict.getByRole('button', { name: '用我写的' }).click()
     await other.locator('.member-form .buttons button').first().click()
     await other.getByText('的信息已保存').waitFor()
@@ -255,8 +255,8 @@ test(
     await page.getByLabel('类别').selectOption('BRANCH')
     await page.getByLabel('文号').fill('金平组发〔2026〕8号')
     await page.locator('.blockers').waitFor({ state: 'detached' })
-    await keepPicture(page, 'console-change-preview')
-    expect(await barriers(page)).toEqual([])
+    await saveScreenshot(page, 'console-change-preview')
+    expect(await a11yViolations(page)).toEqual([])
     await page.getByRole('button', { name: '生效…' }).click()
     await page.locator('.ask').getByText('生效后不能撤回').waitFor()
     await page.getByRole('button', { name: '确认生效' }).click()
@@ -276,7 +276,7 @@ test(
     const errors: string[] = []
     page.on('pageerror', (error) => errors.push(error.message))
     page.on('console', (message) => message.type() === 'error' && errors.push(message.text()))
-    const look = (name: string) => inBothThemes(page, `console-${name}`)
+    const look = (name: string) => checkBothThemes(page, `console-${name}`)
     await look('today')
     await toPage(page, '概况')
     await look('organisation')
@@ -327,7 +327,7 @@ test(
     await page.route('**/api/organisations/*/to-help*', (route) => route.abort())
     await toPage(page, '应办事项').catch(() => {})
     await page.locator('[data-state="offline"]').first().waitFor()
-    await keepPicture(page, 'console-offline')
+    await saveScreenshot(page, 'console-offline')
     await page.unroute('**/api/organisations/*/duties*')
     await page.unroute('**/api/organisations/*/duty-summary*')
     await page.unroute('**/api/organisations/*/to-help*')
@@ -340,15 +340,15 @@ test(
 
     await page.goto(`${page.url().replace(/\?.*$/, '')}/nowhere`)
     await page.locator('[data-state="empty"]').getByText('没有这一页').waitFor()
-    await keepPicture(page, 'console-no-such-page')
+    await saveScreenshot(page, 'console-no-such-page')
 
-    await page.goto(`${faces.url}/console/o/00000000-0000-4000-8000-000000000000`)
+    await page.goto(`${site.url}/console/o/00000000-0000-4000-8000-000000000000`)
     await page.locator('[data-state="error"]').getByText('没有找到').waitFor()
-    await keepPicture(page, 'console-not-found')
+    await saveScreenshot(page, 'console-not-found')
 
-    const machine = await faces.openAs('何明辉', '/console', wide)
+    const machine = await site.openAs('何明辉', '/console', wide)
     await machine.getByText('您的岗位只管机器').waitFor()
-    expect(await barriers(machine)).toEqual([])
+    expect(await a11yViolations(machine)).toEqual([])
   },
   storyMilliseconds,
 )

@@ -12,18 +12,18 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { agencyId } from '#modules/directory/agencies'
 import { clockAhead, dateAhead } from '#platform'
 import { checkCharacter } from '#rules'
-import { type Faces, inBothThemes, keepPicture, looked, openFaces } from './testSite.ts'
+import { type TestSite, checkBothThemes, saveScreenshot, checkPage, createTestSite } from './testSite.ts'
 
-let faces: Faces
+let site: TestSite
 let page: Page
 const folder = await mkdtemp(join(tmpdir(), 'scans-'))
 
 beforeAll(async () => {
-  faces = await openFaces({ offline: true })
-  page = await faces.openAs('罗小琴', '/console/counter', { size: 'console' })
+  site = await createTestSite({ offline: true })
+  page = await site.openAs('罗小琴', '/console/counter', { size: 'console' })
   await page.getByText('备用编号 200 个').waitFor()
 })
-afterAll(() => Promise.all([faces.close(), rm(folder, { recursive: true })]))
+afterAll(() => Promise.all([site.close(), rm(folder, { recursive: true })]))
 
 const born = (name: string, day: string) => {
   const digits = `530000${day}777`
@@ -111,7 +111,7 @@ async function doItNow() {
 /** The case as whoever holds this receipt reads it. */
 async function follow([number = '', secret = '']: string[]) {
   const url = `/api/followed/${number.replaceAll('-', '')}`
-  const answered = await faces.house.app.inject({ url, headers: { 'x-secret': secret.replaceAll('-', '') } })
+  const answered = await site.app.http.inject({ url, headers: { 'x-secret': secret.replaceAll('-', '') } })
   return answered.json<{ id: string; state: string; entries: { answers: Record<string, unknown> }[] }>()
 }
 
@@ -126,7 +126,7 @@ async function applyForAllowance() {
 let allowance: string[]
 
 test('with a network: six tasks', { timeout: 300_000 }, async () => {
-  await looked(page, 'counter-items')
+  await checkPage(page, 'counter-items')
   await begin('a senior card', 'F2', 'lnryd', '老年人优待证', granny)
   await readCard(granny)
   const card = await receive()
@@ -135,7 +135,7 @@ test('with a network: six tasks', { timeout: 300_000 }, async () => {
 
   await begin('her old-age allowance', 'F4', 'gljt', '高龄津贴')
   await press('Enter')
-  await inBothThemes(page, 'counter-form')
+  await checkBothThemes(page, 'counter-form')
   allowance = await applyForAllowance()
   await print()
   await shown('收件回执').getByText('待受理').waitFor()
@@ -176,10 +176,10 @@ test('with a network: six tasks', { timeout: 300_000 }, async () => {
   task = 'print the first receipt again'
   await press('F9', 'ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter')
   await print()
-  await looked(page, 'counter-receipt')
+  await checkPage(page, 'counter-receipt')
   await page.emulateMedia({ media: 'print' })
   const text = await page.locator('body').innerText()
-  await keepPicture(page, 'counter-paper')
+  await saveScreenshot(page, 'counter-paper')
   await page.emulateMedia({ media: null })
   for (const part of [...card, granny.name]) expect(text).toContain(part)
   expect(text).not.toContain(farmer.name)
@@ -188,7 +188,7 @@ test('with a network: six tasks', { timeout: 300_000 }, async () => {
 test('the queue goes on without a network, over a reload, and is handed back', async () => {
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))
   const desk = await page.context().newPage()
-  await desk.goto(`${faces.url}/console/queue`)
+  await desk.goto(`${site.url}/console/queue`)
   const give = async (key: string, before: number) => {
     await desk.getByText(`${before}人在等`).waitFor()
     await desk.keyboard.press(key)
@@ -201,7 +201,7 @@ test('the queue goes on without a network, over a reload, and is handed back', a
   await desk.getByText('队先排在这台电脑上').waitFor()
   await page.context().setOffline(false)
   const url = `/api/stations/${agencyId('532530102000')}/calls`
-  await expect.poll(async () => (await faces.house.app.inject({ url })).json()).toMatchObject({ waiting: [2, 1] })
+  await expect.poll(async () => (await site.app.http.inject({ url })).json()).toMatchObject({ waiting: [2, 1] })
   await desk.close()
 })
 
@@ -227,7 +227,7 @@ test('without a network, over a reload three days later: four tasks, and everyth
   await page.getByText(/^2 页，\d+ KB/).waitFor()
   await press('Enter')
   await choose('1')
-  await looked(page, 'counter-scans')
+  await checkPage(page, 'counter-scans')
   const income = await receive()
   await print()
 
@@ -250,7 +250,7 @@ test('without a network, over a reload three days later: four tasks, and everyth
   await readCard(granny)
   await press('Enter', 'Enter', 'Enter')
   const again = await applyForAllowance()
-  await looked(page, 'counter-away')
+  await checkPage(page, 'counter-away')
 
   await page.context().setOffline(false)
   await taken().getByText('已送达，有说明').waitFor()
@@ -272,7 +272,7 @@ test('without a network, over a reload three days later: four tasks, and everyth
   await taken().getByText('1 件被退回').waitFor()
   await press('F9', 'Enter')
   await shown('社会保障卡挂失').getByRole('alert').first().waitFor()
-  await looked(page, 'counter-refused')
+  await checkPage(page, 'counter-refused')
   await choose('2')
   await readCard(widow)
   expect(await receive()).toEqual(lost)
@@ -327,7 +327,7 @@ test(
     await page.getByText(/读完才能收件/).waitFor()
     await press('Control+Enter')
     await page.getByText(/^80 页，\d/).waitFor({ timeout: 300_000 })
-    await looked(page, 'counter-pages')
+    await checkPage(page, 'counter-pages')
     const receipt = await receive()
     await taken().getByText('1 件待送出').waitFor()
     await page.context().setOffline(false)
@@ -337,11 +337,11 @@ test(
 
     let fetched = 0
     page.on('request', (request) => void (request.url().includes(`${id}/files/`) && (fetched += 1)))
-    await page.goto(`${faces.url}/console/cases?case=${id}`)
+    await page.goto(`${site.url}/console/cases?case=${id}`)
     await page.getByLabel('80 页').selectOption('78')
     await page.getByRole('button', { name: '下一页' }).click()
     await page.getByRole('img', { name: 'scan80.jpg' }).waitFor()
-    await looked(page, 'counter-pages-read')
+    await checkPage(page, 'counter-pages-read')
     expect(fetched).toBeLessThanOrEqual(3)
   },
 )

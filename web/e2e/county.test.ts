@@ -1,15 +1,15 @@
 /** A county settles its own affairs: it lays down how a rule reads there, and its agencies say where they are found. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type Faces, inBothThemes, keepPicture, openFaces, toPage } from './testSite.ts'
+import { type TestSite, checkBothThemes, saveScreenshot, createTestSite, toPage } from './testSite.ts'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 }, 180_000)
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 test('a county lays down two theme days a month; another person agrees, and every branch reads it with its document', async () => {
-  const page = await faces.openAs('杨志强', '/console', { size: 'console' })
+  const page = await site.openAs('杨志强', '/console', { size: 'console' })
   await toPage(page, '规则')
   await page.getByLabel('找规则').fill('主题党日')
   await page.getByRole('row', { name: /每月相对固定1天/ }).click()
@@ -19,14 +19,14 @@ test('a county lays down two theme days a month; another person agrees, and ever
   await record.getByLabel('从哪天起', { exact: true }).fill('2199-01-01')
   await page.keyboard.press('Enter')
   await record.getByLabel('依据的文件').fill('金组发〔2026〕9号')
-  await inBothThemes(page, 'console-rules')
+  await checkBothThemes(page, 'console-rules')
   await record.getByRole('button', { name: '提交' }).click()
   await record.getByText(/已提交，等另一个人/).waitFor()
 
-  const second = await faces.openAs('王海燕', '/console', { size: 'console' })
+  const second = await site.openAs('王海燕', '/console', { size: 'console' })
   await second.getByRole('region', { name: '等您办的' }).locator('a[href="/console/me/agreements"]').first().click()
   await second.getByText(/至少2（原为1）/).waitFor()
-  await keepPicture(second, 'console-rules-agree')
+  await saveScreenshot(second, 'console-rules-agree')
   await second.getByRole('button', { name: '同意并办理' }).click()
   await second.getByText('没有等您同意的事').waitFor()
 
@@ -38,7 +38,7 @@ test('a county lays down two theme days a month; another person agrees, and ever
 })
 
 test('whoever grants posts finds agencies beside party organisations', async () => {
-  const page = await faces.openAs('孙静', '/console/posts', { size: 'console' })
+  const page = await site.openAs('孙静', '/console/posts', { size: 'console' })
   await page.getByRole('combobox', { name: '党组织' }).fill('红河州残疾')
   await page.locator('.ant-select-item-option-active', { hasText: '红河州残疾人联合会' }).waitFor()
   await page.keyboard.press('Enter')
@@ -47,30 +47,30 @@ test('whoever grants posts finds agencies beside party organisations', async () 
 })
 
 test('the head of an agency fills in its telephone, and a member finds on the phone whom to ask', async () => {
-  const head = await faces.openAs('段永平', '/console', { size: 'console' })
+  const head = await site.openAs('段永平', '/console', { size: 'console' })
   await toPage(head, '本机构和部门')
   await head.getByRole('row', { name: /金平县残疾人联合会/ }).click()
   const record = head.locator('.beside-record')
   await record.getByRole('button', { name: '更正' }).click()
   await record.getByLabel('办公电话是多少？').fill('0873-5221234')
   await record.getByLabel('什么时候开门？').fill('周一至周五 9:00–17:00')
-  await inBothThemes(head, 'console-agency')
+  await checkBothThemes(head, 'console-agency')
   await record.getByRole('button', { name: '保存' }).click()
   await head.getByRole('row', { name: /0873-5221234/ }).waitFor()
   await record.getByRole('button', { name: '撤销这个机构' }).click()
   await record.getByLabel('由哪个机构接办').selectOption({ label: '金平县民政局' })
   await record.getByLabel('依据的文件').fill('金编发〔2026〕3号')
-  await keepPicture(head, 'console-agency-closing')
+  await saveScreenshot(head, 'console-agency-closing')
   await record.getByRole('button', { name: '提出撤销' }).click()
   await record.getByText('由金平县民政局接办').waitFor()
 
-  const member = await faces.openAs('李阿普', '/services')
+  const member = await site.openAs('李阿普', '/services')
   await member.getByRole('link', { name: '办事找谁' }).click()
   await member.getByLabel('什么事').selectOption({ label: '残疾人事务' })
   await member.getByRole('link', { name: '打电话 0873-5221234' }).waitFor()
-  await inBothThemes(member, 'mobile-agencies')
+  await checkBothThemes(member, 'mobile-agencies')
   // Whoever is no member, and has no account, asks as well.
-  const resident = await faces.open('/')
+  const resident = await site.open('/')
   await resident.getByRole('link', { name: '办事找谁？不用登录' }).click()
   await resident.getByRole('searchbox').fill('jsh')
   await resident
@@ -78,7 +78,7 @@ test('the head of an agency fills in its telephone, and a member finds on the ph
     .first()
     .click()
   await resident.getByText('金水河村便民服务站').waitFor()
-  await keepPicture(resident, 'mobile-agencies-resident')
+  await saveScreenshot(resident, 'mobile-agencies-resident')
   expect(await member.locator('section.card h2').allTextContents()).toEqual([
     '金平县残疾人联合会',
     '红河州残疾人联合会',

@@ -8,14 +8,14 @@ import { randomUUID } from 'node:crypto'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { dayOf } from '../shared/dates.ts'
-import { barriers, type Faces, keepPicture, openFaces, settled, toPage } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, settled, toPage } from './testSite.ts'
 import { ask } from './phone.ts'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 }, 180_000)
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 const inDays = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString()
 
@@ -42,31 +42,31 @@ async function plan(page: Page, { kind = 'THEME_DAY', at = inDays(0), guests = [
 }
 
 test('a gathering is started when its time has come, and what was started by mistake is taken back', { timeout: 240_000 }, async () => {
-  const phone = await faces.openAs('李阿普', '/')
+  const phone = await site.openAs('李阿普', '/')
   const later = await plan(phone, { at: inDays(40) })
-  await phone.goto(`${faces.url}${later.href}`)
+  await phone.goto(`${site.url}${later.href}`)
   await phone.getByText(/起可以点“开始”/).waitFor()
   expect(await phone.getByRole('button', { name: '开始', exact: true }).count()).toBe(0)
-  await keepPicture(phone, 'use-not-yet')
+  await saveScreenshot(phone, 'use-not-yet')
 
   const now = await plan(phone)
-  await phone.goto(`${faces.url}${now.href}`)
+  await phone.goto(`${site.url}${now.href}`)
   await phone.getByRole('button', { name: '开始', exact: true }).click()
   await phone.getByRole('link', { name: '记名单' }).waitFor()
-  await keepPicture(phone, 'use-started')
+  await saveScreenshot(phone, 'use-started')
   await phone.getByRole('button', { name: '还没有开始' }).click()
   await phone.getByRole('button', { name: '开始', exact: true }).waitFor()
 
   // Planning for a month that has something already: it can be held together, and whoever lectures is asked for.
-  await phone.goto(`${faces.url}/meetings/plan?kind=PARTY_LECTURE&day=${dayOf(new Date(inDays(40)))}`)
+  await phone.goto(`${site.url}/meetings/plan?kind=PARTY_LECTURE&day=${dayOf(new Date(inDays(40)))}`)
   await phone.getByText(/已有主题党日，把党课加进去？/).waitFor()
-  expect(await barriers(phone)).toEqual([])
-  await keepPicture(phone, 'use-same-month')
+  expect(await a11yViolations(phone)).toEqual([])
+  await saveScreenshot(phone, 'use-same-month')
   await phone.getByRole('link', { name: '加进去' }).click()
   await phone.getByRole('checkbox', { name: '党课' }).waitFor()
   expect(await phone.getByRole('checkbox', { name: '党课' }).isChecked()).toBe(true)
   await phone.getByLabel('谁讲党课').fill('普志华')
-  await keepPicture(phone, 'use-lecturer')
+  await saveScreenshot(phone, 'use-lecturer')
   await phone.getByRole('button', { name: '存下', exact: true }).click()
   await phone.locator('.agenda').getByText('党课：普志华').waitFor()
   expect(new URL(phone.url()).pathname).toBe(later.href)
@@ -75,10 +75,10 @@ test('a gathering is started when its time has come, and what was started by mis
   const [, , branch = ''] = later.href.split('/')
   const day = dayOf(new Date(inDays(40)))
   const path = `/console/o/${branch}/gatherings/${branch}/new?kind=GENERAL_MEETING&day=${day}`
-  const desk = await faces.openAs('李阿普', path, { size: 'console' })
+  const desk = await site.openAs('李阿普', path, { size: 'console' })
   await desk.getByText(/已有.*主题党日.*，把支部党员大会加进去？/).waitFor()
-  expect(await barriers(desk)).toEqual([])
-  await keepPicture(desk, 'use-same-month-console')
+  expect(await a11yViolations(desk)).toEqual([])
+  await saveScreenshot(desk, 'use-same-month-console')
   await desk.getByRole('button', { name: '加进去' }).click()
   await desk.getByLabel('谁讲党课').waitFor()
   expect(await desk.getByLabel('谁讲党课').inputValue()).toBe('普志华')
@@ -89,42 +89,42 @@ test(
   'the secretary writes the minutes; another of the committee is named, finds them on 今天 and confirms',
   { timeout: 240_000 },
   async () => {
-    const phone = await faces.openAs('李阿普', '/')
+    const phone = await site.openAs('李阿普', '/')
     const { path, href, hostId } = await plan(phone)
     const at = inDays(0)
     await ask(phone, 'PUT', `${path}/notice`)
     const { version } = await ask<{ version: number }>(phone, 'PUT', `${path}/start`, { at })
     const body = { actualStart: at, actualEnd: inDays(0), hostId, agenda: [], minutes: '先修上段。', version }
     await ask(phone, 'PUT', `${path}/record`, body)
-    await phone.goto(`${faces.url}${href}`)
+    await phone.goto(`${site.url}${href}`)
     await phone.getByText(/等.*陶正学.*确认/).waitFor()
-    await keepPicture(phone, 'use-who-confirms')
+    await saveScreenshot(phone, 'use-who-confirms')
 
     // 陶正学 has a seat in the committee and no post.
-    const seated = await faces.open('/')
+    const seated = await site.open('/')
     await seated.getByLabel('手机号').fill('19900000003')
     await seated.getByRole('button', { name: '获取验证码' }).click()
     await seated.getByRole('status').getByText(/\d{6}/).waitFor()
     await seated.getByRole('button', { name: '登录', exact: true }).click()
     const turn = seated.locator('.card', { hasText: '商量修水渠' }).filter({ hasText: '请您确认' })
     await turn.waitFor()
-    expect(await barriers(seated)).toEqual([])
-    await keepPicture(seated, 'use-her-turn')
+    expect(await a11yViolations(seated)).toEqual([])
+    await saveScreenshot(seated, 'use-her-turn')
     await turn.getByRole('link').click()
     await seated.getByRole('button', { name: '确认', exact: true }).click()
     // Nobody was marked as there: that is no green “valid”, and it is said before the last button.
     const sheet = seated.getByRole('dialog')
     await sheet.getByText(/人里只记了 0 人到会/).waitFor()
-    await keepPicture(seated, 'use-look-before')
+    await saveScreenshot(seated, 'use-look-before')
   },
 )
 
 test('of dozens on a roll those not called yet are shown, and a name is found by typing', { timeout: 240_000 }, async () => {
   const guests = Array.from({ length: 30 }, (_, n) => ({ id: randomUUID(), name: `群众代表${n + 1}`, capacity: 'OBSERVER' }))
-  const phone = await faces.openAs('李阿普', '/')
+  const phone = await site.openAs('李阿普', '/')
   const { path, href } = await plan(phone, { guests })
   await ask(phone, 'PUT', `${path}/start`, { at: inDays(0) })
-  await phone.goto(`${faces.url}${href}/roll`)
+  await phone.goto(`${site.url}${href}/roll`)
   const names = phone.locator('.names li')
   await names.nth(40).waitFor()
   await phone.getByLabel('找名字').fill('盘文')
@@ -135,18 +135,18 @@ test('of dozens on a roll those not called yet are shown, and a name is found by
   await expect.poll(() => names.count()).toBe(40)
   // Verdicts are pale while a mark is on its way.
   await phone.locator('.arithmetic .stale').waitFor({ state: 'detached' })
-  await keepPicture(phone, 'use-roll')
-  expect(await barriers(phone)).toEqual([])
+  await saveScreenshot(phone, 'use-roll')
+  expect(await a11yViolations(phone)).toEqual([])
 
-  const desk = await faces.openAs('李阿普', `/console${href.replace(/\/meetings\/([^/]+)/, '/o/$1/gatherings/$1')}`, { size: 'console' })
+  const desk = await site.openAs('李阿普', `/console${href.replace(/\/meetings\/([^/]+)/, '/o/$1/gatherings/$1')}`, { size: 'console' })
   await desk.getByRole('button', { name: /^未点/ }).waitFor()
   expect(await desk.locator('.roll-table tbody tr').count()).toBe(40)
-  await keepPicture(desk, 'use-roll-console')
-  expect(await barriers(desk)).toEqual([])
+  await saveScreenshot(desk, 'use-roll-console')
+  expect(await a11yViolations(desk)).toEqual([])
 })
 
 test('merging at a township asks which two, and never means the township', { timeout: 240_000 }, async () => {
-  const desk = await faces.openAs('周丽萍', '/console', { size: 'console' })
+  const desk = await site.openAs('周丽萍', '/console', { size: 'console' })
   await desk.locator('.selected-head h1').waitFor()
   await toPage(desk, '调整文件')
   await desk.getByRole('button', { name: '新文件' }).first().click()
@@ -165,12 +165,12 @@ test('merging at a township asks which two, and never means the township', { tim
   }
   await preview.getByText(/隔界村党支部的11名党员自.*编入金水河村第一党支部/).waitFor()
   expect(await preview.textContent()).not.toContain('金水河镇党委')
-  expect(await barriers(desk)).toEqual([])
-  await keepPicture(desk, 'use-merging')
+  expect(await a11yViolations(desk)).toEqual([])
+  await saveScreenshot(desk, 'use-merging')
 })
 
 test('Ctrl-K finds members by pinyin, gatherings by their title, and pages by their initials', { timeout: 240_000 }, async () => {
-  const desk = await faces.openAs('周丽萍', '/console', { size: 'console' })
+  const desk = await site.openAs('周丽萍', '/console', { size: 'console' })
   await desk.locator('.selected-head h1').waitFor()
   const find = async (words: string, found: string) => {
     await desk.keyboard.press('Control+k')

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestProject } from 'vitest/node'
 import { readConfig } from '#platform'
-import { buildFaces } from '../../server/build.ts'
+import { buildPages } from '../../server/build.ts'
 import { modules } from '../../server/modules.ts'
 import { openYigongli } from '../../server/open.ts'
 import { seedDemo } from '../../server/seed.ts'
@@ -32,16 +32,16 @@ async function fillDemo(adminUrl: string, empty: string, folder: string): Promis
   const template = `${empty}_demo`
   await onServer(adminUrl, `create database ${template} template ${empty}`)
   const url = databaseUrl(adminUrl, template)
-  const house = await openYigongli(readConfig({ DATA_DIR: folder, DEMO: '1', LOG_LEVEL: 'error' }), url)
-  await seedDemo(url, house, modules, () => {})
-  await house.close()
+  const app = await openYigongli(readConfig({ DATA_DIR: folder, DEMO: '1', LOG_LEVEL: 'error' }), url)
+  await seedDemo(url, app, modules, () => {})
+  await app.close()
   return { template, keyFile: join(folder, 'keys.json') }
 }
 
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   const { adminUrl, template: empty } = project.getProvidedContext()
   const folder = await mkdtemp(join(tmpdir(), 'yigongli-demo-'))
-  const [{ template, keyFile }, dist] = await Promise.all([fillDemo(adminUrl, empty, folder), buildFaces(), findChromium()])
+  const [{ template, keyFile }, dist] = await Promise.all([fillDemo(adminUrl, empty, folder), buildPages(), findChromium()])
   project.provide('demo', { template, keyFile, dist })
   return async () => {
     await onServer(adminUrl, `drop database if exists ${template} with (force)`)

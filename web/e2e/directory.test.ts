@@ -1,22 +1,22 @@
 /** The top administrator maintains agencies and items on the console. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type Faces, looked, openFaces } from './testSite.ts'
+import { type TestSite, checkPage, createTestSite } from './testSite.ts'
 
-let faces: Faces
+let site: TestSite
 
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 test('the directory shows who stands in for an office without staff, and an agency is renamed and added', async () => {
-  const page = await faces.openAs('王海燕', `/console/directory?q=${encodeURIComponent('金平县')}`, { size: 'console' })
+  const page = await site.openAs('王海燕', `/console/directory?q=${encodeURIComponent('金平县')}`, { size: 'console' })
   const row = page.getByRole('row', { name: /金平县水务局/ })
   expect(await row.innerText()).toMatch(/由金平县.+代办/)
-  await looked(page, 'directory')
+  await checkPage(page, 'directory')
   await row.getByText('金平县水务局').click()
   await page.getByLabel('机构名称').fill('金平县水利局')
-  await looked(page, 'directory-edit')
+  await checkPage(page, 'directory-edit')
   // Saving ends only when the open agency has been read again; the next form is opened before that.
   const reread = Promise.withResolvers<void>()
   await page.route(/\/api\/.*[?&]id=/, (route) => reread.promise.then(() => route.continue()))
@@ -34,7 +34,7 @@ test('the directory shows who stands in for an office without staff, and an agen
   await page.getByRole('button', { name: '行政区划' }).click()
   await page.getByLabel('区划代码').fill('532530102299')
   await page.getByLabel('新名称').fill('金平县安置社区')
-  await looked(page, 'directory-area')
+  await checkPage(page, 'directory-area')
   await page.getByRole('button', { name: '保存' }).click()
   await page.getByRole('row', { name: /安置社区便民服务站/ }).waitFor()
 
@@ -45,18 +45,18 @@ test('the directory shows who stands in for an office without staff, and an agen
 })
 
 test('an item is added and changed, and the catalogue is confirmed', async () => {
-  const page = await faces.openAs('王海燕', `/console/items?q=${encodeURIComponent('农具借用')}`, { size: 'console' })
+  const page = await site.openAs('王海燕', `/console/items?q=${encodeURIComponent('农具借用')}`, { size: 'console' })
   await page.getByRole('button', { name: '新增事项' }).click()
   await page.getByLabel('事项名称').fill('农具借用')
   await page.getByLabel('申请材料（选填）').fill('借用申请')
-  await looked(page, 'items-add')
+  await checkPage(page, 'items-add')
   await page.getByRole('button', { name: '保存' }).click()
   await page.getByRole('button', { name: '编辑事项' }).click()
   await page.getByLabel('即办件（当场办结）').check()
   await page.getByRole('button', { name: '保存' }).click()
   await page.getByText(/不再有承诺时限/).waitFor()
   await expect.poll(() => page.getByRole('row', { name: /农具借用/ }).count()).toBe(1)
-  await looked(page, 'items')
+  await checkPage(page, 'items')
   const confirm = page.getByRole('button', { name: '确认目录' })
   await confirm.click()
   await confirm.waitFor({ state: 'detached' })

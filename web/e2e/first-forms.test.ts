@@ -6,35 +6,35 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addDays, dayOf } from '#rules'
 import { catchUp, setClock, sql, transact } from '#platform'
-import { doWhole } from '../../server/test/passTime.ts'
-import { type Faces, looked as lookedAt, openFaces, settled, tellTime } from './testSite.ts'
+import { runJobToEnd } from '../../server/test/passTime.ts'
+import { type TestSite, checkPage as lookedAt, createTestSite, settled, syncClock } from './testSite.ts'
 import { type Answers, fill } from './fill.ts'
 
-let faces: Faces
+let site: TestSite
 const desks = new Map<string, Page>()
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 const inDays = (n: number) => addDays(dayOf(new Date()), n)
 
 /** What waits for a day is looked at, as it is each night; a day of the whole house takes a quarter of a minute. */
-const keepTime = () => doWhole(faces.house, 'cases.keepTime')
+const keepTime = () => runJobToEnd(site.app, 'cases.keepTime')
 
 /** So many days later; what follows from what is over has followed. */
 async function later(days: number): Promise<void> {
   setClock(new Date(`${inDays(days)}T09:00:00+08:00`))
-  await Promise.all([...desks.values()].map((page) => tellTime(page.context())))
+  await Promise.all([...desks.values()].map((page) => syncClock(page.context())))
   await keepTime()
-  await catchUp(faces.house.jobsPool, faces.house.projections)
+  await catchUp(site.app.jobsPool, site.app.projections)
   const following = sql`select from graphile_worker.jobs where task_identifier = 'cases.follow'`
-  await expect.poll(() => transact(faces.house.jobsPool, (ctx) => ctx.query(following))).toEqual([])
+  await expect.poll(() => transact(site.app.jobsPool, (ctx) => ctx.query(following))).toEqual([])
 }
 
 /** So many days have passed for what somebody has in hand of one kind. */
 async function passed(days: number, procedure: string, name: string): Promise<void> {
-  await transact(faces.house.jobsPool, async (ctx) => {
+  await transact(site.app.jobsPool, async (ctx) => {
     const about = sql`select c.case_id from cases.concerned c join cases.case k on k.id = c.case_id where k.procedure = ${procedure} and c.name = ${name}`
     await ctx.query(sql`update cases.entry set on_day = on_day - ${days}::int where case_id in (${about})`)
     await ctx.query(sql`update cases.case set look_on = platform.today() where id in (${about}) and closed_on is null`)
@@ -46,7 +46,7 @@ const looked = (page: Page, name: string) => lookedAt(page, `first-${name}`)
 
 /** Everybody keeps their desk open. */
 async function deskOf(who: string): Promise<Page> {
-  const page = desks.get(who) ?? (await faces.openAs(who, '/console', { size: 'console' }))
+  const page = desks.get(who) ?? (await site.openAs(who, '/console', { size: 'console' }))
   desks.set(who, page)
   return page
 }
@@ -54,7 +54,7 @@ async function deskOf(who: string): Promise<Page> {
 /** Somebody finds it on 今天, where several of a kind stand as one line, opens it and takes a step. @param kind what it is called there */
 async function act(who: string, kind: string | RegExp, what: string, step: string, answers?: Answers): Promise<Page> {
   const page = await deskOf(who)
-  await page.goto(`${faces.url}/console`)
+  await page.goto(`${site.url}/console`)
   const lines = page.getByRole('listitem').filter({ hasText: kind })
   await lines.first().waitFor()
   const own = lines.filter({ hasText: what })
@@ -75,7 +75,7 @@ async function act(who: string, kind: string | RegExp, what: string, step: strin
 
 /** The same on a phone, for a step that asks nothing. @param name of the pictures */
 async function actOnPhone(who: string, what: string, step: string, name: string): Promise<Page> {
-  const phone = await faces.openAs(who, '/')
+  const phone = await site.openAs(who, '/')
   const card = phone.getByRole('article').filter({ hasText: what })
   await card.waitFor()
   await looked(phone, `${name}-today`)
@@ -90,7 +90,7 @@ async function actOnPhone(who: string, what: string, step: string, name: string)
 /** Somebody writes one down on the page of its work area. */
 async function begin(who: string, path: string, answers: Answers): Promise<Page> {
   const page = await deskOf(who)
-  await page.goto(`${faces.url}/console${path}`)
+  await page.goto(`${site.url}/console${path}`)
   await settled(page)
   const form = page.locator('.beside-record form').first()
   await form.waitFor()
@@ -103,14 +103,14 @@ async function begin(who: string, path: string, answers: Answers): Promise<Page>
 
 /** What can be read on somebody's phone. */
 async function readOn(phone: Page, title: string): Promise<void> {
-  await phone.goto(`${faces.url}/news`)
+  await phone.goto(`${site.url}/news`)
   await phone.getByRole('link', { name: new RegExp(title) }).click()
   await phone.getByRole('heading', { name: title }).waitFor()
 }
 
 // Was: the demo's accounts are made after its cases, and 白云芬 was to review what she had written.
 test('nobody of the demo is asked to judge or take over what they wrote themselves', async () => {
-  const asked = await transact(faces.house.jobsPool, (ctx) =>
+  const asked = await transact(site.app.jobsPool, (ctx) =>
     ctx.query(sql`
       select a.name, k.procedure, a.id = any(t.hands) as apart from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
       join cases.entry e on e.case_id = k.id and e.place = 1 join platform.account a on a.id = e.account_id
@@ -124,7 +124,7 @@ test('nobody of the demo is asked to judge or take over what they wrote themselv
 })
 
 test('the demo has cases of every row in three counties at least', async () => {
-  const found = await transact(faces.house.jobsPool, (ctx) =>
+  const found = await transact(site.app.jobsPool, (ctx) =>
     ctx.query(sql<{ procedure: string; counties: number }>`
       select procedure, count(distinct county) filter (where county not like '%00')::int as counties from cases.case group by 1`),
   )
@@ -148,11 +148,11 @@ test("资讯: written, read by three others, on everybody's phone, recalled", { 
   await act('李阿普', '资讯', title, '初审初校', passes)
   await act('周丽萍', '资讯：待复审', title, '复审复校', passes)
   await act('杨志强', '资讯：待终审', title, '终审终校', passes)
-  const phone = await faces.open('/')
+  const phone = await site.open('/')
   await readOn(phone, title)
   await looked(phone, 'news')
   // Was: no way to see one column only. Keys choose it, and “back” from what was read finds it again.
-  await phone.goto(`${faces.url}/news`)
+  await phone.goto(`${site.url}/news`)
   await phone.getByRole('radio', { name: '资讯', exact: true }).press('Space')
   await phone.getByRole('checkbox', { name: '便民提示' }).press('Space')
   await looked(phone, 'news-column')
@@ -163,7 +163,7 @@ test("资讯: written, read by three others, on everybody's phone, recalled", { 
   await phone.getByRole('link', { name: title }).click()
   await phone.getByRole('heading', { name: title }).waitFor()
   const desk = await deskOf('李阿普')
-  await desk.goto(`${faces.url}/console/making?kind=article`)
+  await desk.goto(`${site.url}/console/making?kind=article`)
   await desk.getByRole('row').filter({ hasText: title }).click()
   const record = desk.locator('.beside-record')
   await record.getByRole('button', { name: '撤下', exact: true }).click()
@@ -186,7 +186,7 @@ test('党务村务财务公开: told by the village, asked about by a resident, 
     公开到哪天: inDays(90),
   })
   await looked(await act('李阿普', '财务公开', title, '审核通过并公开', { 查过了吗: ['是'] }), 'disclosure')
-  const phone = await faces.openAs('李阿香', '/')
+  const phone = await site.openAs('李阿香', '/')
   await readOn(phone, title)
   await phone.getByRole('link', { name: '看不明白就问' }).click()
   await phone.getByLabel('想问什么').fill('误工是哪几个人？')
@@ -194,7 +194,7 @@ test('党务村务财务公开: told by the village, asked about by a resident, 
   await phone.locator('.foot button').click()
   await phone.getByText('现在由隔界村党支部办理').waitFor()
   // On her phone, letter by letter: once the page went on after the first.
-  const village = await faces.openAs('白云芬', '/')
+  const village = await site.openAs('白云芬', '/')
   await village.getByRole('article').filter({ hasText: '对公开事项提问' }).getByRole('link').click()
   await village.getByRole('link', { name: '答复', exact: true }).click()
   await village.getByLabel('怎么答复').pressSequentially('名单贴在村委会，九个人都签了字。')
@@ -251,7 +251,7 @@ test('向下级要材料: agreed to by another, and stopped once somebody below 
   })
   await looked(desk, 'burden')
   await act('王海燕', '向下级要材料', rest, '同意，请下级报')
-  const phone = await faces.openAs('白云芬', '/')
+  const phone = await site.openAs('白云芬', '/')
   await phone.getByRole('article').filter({ hasText: rest }).scrollIntoViewIfNeeded()
   await looked(phone, 'burden-owed')
   await readOn(phone, rest)
@@ -267,7 +267,7 @@ test('向下级要材料: agreed to by another, and stopped once somebody below 
   await phone.getByText('现在由金平县委办理').waitFor()
   await act('杨志强', '这份材料不该报', rest, '意见成立，停报')
   await phone.getByRole('heading', { name: '意见成立，已停报' }).waitFor()
-  await phone.goto(`${faces.url}/news`)
+  await phone.goto(`${site.url}/news`)
   await settled(phone)
   expect(await phone.getByText(rest).count(), 'still asked for').toBe(0)
 })
@@ -287,7 +287,7 @@ test('培训: a class is announced, a branch enrols, and whoever was there has t
   await looked(desk, 'class')
   await act('周丽萍', /培训需求.*：待答复/, need, '已发培训通知，请报名', { 哪个班: subject })
   const branch = await deskOf('李阿普')
-  await branch.goto(`${faces.url}/console/news`)
+  await branch.goto(`${site.url}/console/news`)
   await branch.getByRole('row').filter({ hasText: subject }).click()
   await branch.getByRole('button', { name: '培训报名' }).click()
   await branch.locator('.beside-record form').getByText(subject).filter({ visible: true }).first().waitFor()
@@ -306,7 +306,7 @@ test('培训: a class is announced, a branch enrols, and whoever was there has t
   ])
   await act('白云芬', '培训通知已发', need, '报好名了')
   await act('周丽萍', '培训报名', '盘文亮', '给名额')
-  const phone = await faces.openAs('盘文亮', '/')
+  const phone = await site.openAs('盘文亮', '/')
   await readOn(phone, subject)
   await looked(phone, 'class-on-a-phone')
   await phone.context().close()
@@ -320,7 +320,7 @@ test('培训: a class is announced, a branch enrols, and whoever was there has t
 })
 
 test('预约参观: asked for on a phone, and the hall finds a guide', { timeout: 240_000 }, async () => {
-  const visitor = await faces.open('/halls')
+  const visitor = await site.open('/halls')
   await visitor.getByRole('link', { name: /省党建展示体验中心/ }).click()
   await visitor.getByRole('link', { name: /马背上的文件袋/ }).waitFor()
   await looked(visitor, 'hall')
@@ -334,7 +334,7 @@ test('预约参观: asked for on a phone, and the hall finds a guide', { timeout
   await desk.getByRole('row').filter({ hasText: '马背上的文件袋' }).click()
   await desk.getByRole('img', { name: /给参观的人扫/ }).waitFor()
   await looked(desk, 'exhibit-code')
-  const phone = await faces.openAs('李阿香', '/services/visit/apply')
+  const phone = await site.openAs('李阿香', '/services/visit/apply')
   const next = () => phone.locator('.foot button').click()
   await phone.getByLabel('谁来参观').fill('金水河小学三年级')
   await next()
@@ -390,7 +390,7 @@ test(
       授权到哪天: inDays(300),
       都同意使用吗: ['是'],
     })
-    const phone = await faces.open('/')
+    const phone = await site.open('/')
     await readOn(phone, title)
     expect(await phone.getByText('自有').count(), 'the licence is for those who made it').toBe(0)
     await looked(phone, 'film-on-a-phone')
@@ -406,8 +406,8 @@ test('数字不对: the township doubts a figure of a village, whose recorder pu
   })
   await looked(desk, 'figure')
   await act('白云芬', '数字不对', figure, '记录有误，已经改了', { 改了哪条记录: '这个月主题党日的记录确认了' })
-  const phone = await faces.openAs('周丽萍', '/')
-  await phone.goto(`${faces.url}/services`)
+  const phone = await site.openAs('周丽萍', '/')
+  await phone.goto(`${site.url}/services`)
   await phone.getByRole('link', { name: /记录已改/ }).click()
   await phone.getByRole('heading', { name: '记录已改，数字跟着变' }).waitFor()
   await expect.poll(() => phone.getByText('这个月主题党日的记录确认了').count()).toBeGreaterThan(0)
@@ -422,7 +422,7 @@ test(
     const desk = await begin('罗小琴', '/governing?kind=handover&new=yes', { 值班时有什么事: '金水河涨了三十厘米', 哪些还没办完: left })
     await looked(desk, 'handover')
     const phone = await actOnPhone('李建明', left, '接班', 'handover')
-    await phone.goto(`${faces.url}/desk`)
+    await phone.goto(`${site.url}/desk`)
     await phone.getByRole('link', { name: '指挥调度', exact: true }).waitFor()
     await phone.getByRole('link', { name: '值班表' }).click()
     await phone.getByText(/夜班 · 李建明/).waitFor()
@@ -432,7 +432,7 @@ test(
     await desk.getByRole('option', { name: /^值班表/ }).click()
     await desk.getByRole('row').filter({ hasText: '李建明' }).waitFor()
     const wish = '我替你值周日'
-    const shift = await transact(faces.house.jobsPool, (ctx) =>
+    const shift = await transact(site.app.jobsPool, (ctx) =>
       ctx.get(sql<{ name: string; day: string }>`
         select name, until_on - 1 as day from registers.entry where register = 'shifts' and answers ->> 'who' = '罗小琴' order by until_on desc limit 1`),
     )
@@ -441,7 +441,7 @@ test(
     const taken = await act('李建明', '等人替班', wish, '我来值')
     await expect.poll(() => taken.locator('.beside-record').getByText('已换班').count()).toBeGreaterThan(0)
     // The hand-over of the demo has waited since before the class, a day ago.
-    await taken.goto(`${faces.url}/console`)
+    await taken.goto(`${site.url}/console`)
     await taken
       .getByRole('listitem')
       .filter({ hasText: '巡边队' })
@@ -453,7 +453,7 @@ test(
 
 test('人才: applied for on a phone, recommended, checked, chosen, shown to everybody, and awarded', { timeout: 300_000 }, async () => {
   const line = '李阿香，金水河村康复员'
-  const phone = await faces.openAs('李阿香', '/services/talent/apply')
+  const phone = await site.openAs('李阿香', '/services/talent/apply')
   const next = () => phone.locator('.foot button').click()
   await phone.getByLabel('您住在哪里？').fill('金水河村')
   await phone

@@ -18,7 +18,7 @@ import { prepareZXingModule, readBarcodes } from 'zxing-wasm/reader'
 import { demoId } from '#modules/directory/organisations'
 import { contentOf, fromBase45, openTrust, proofSeconds, verify } from '#pass'
 import { dayOf } from '#rules'
-import { barriers, type Faces, keepPicture, openFaces, settled } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, settled } from './testSite.ts'
 import { ask, inStore } from './phone.ts'
 
 const who = { member: '龙正华', secretary: '陈国安', town: '刘德芳', kunming: '马晓东', atTheDoor: '邓丽娟', recorder: '赵文' }
@@ -28,22 +28,22 @@ const branch = demoId('branch', '昭通驻昆流动党员')
 const gatheringId = crypto.randomUUID()
 const year = dayOf(new Date()).slice(0, 4)
 
-let faces: Faces
+let site: TestSite
 let folder: string
 beforeAll(async () => {
-  faces = await openFaces({ offline: true })
+  site = await createTestSite({ offline: true })
   folder = await mkdtemp(join(tmpdir(), 'yigongli-pass-'))
   // From the package, never from elsewhere.
   const wasm = createRequire(import.meta.url).resolve('zxing-wasm/reader/zxing_reader.wasm')
   await prepareZXingModule({ overrides: { wasmBinary: (await readFile(wasm)).buffer }, fireImmediately: true })
 })
 afterAll(async () => {
-  await faces.close()
+  await site.close()
   await rm(folder, { recursive: true, force: true })
 })
 
 async function go(page: Page, path: string): Promise<void> {
-  await page.goto(`${faces.url}${path}`)
+  await page.goto(`${site.url}${path}`)
   await page.locator('main').first().waitFor()
   await settled(page)
 }
@@ -52,9 +52,9 @@ const tooWide = (page: Page) => page.evaluate(() => document.documentElement.scr
 /** A page is read by everybody and fits: nothing in the way, nothing wider than the screen, and a picture of it kept. */
 async function looked(page: Page, name: string): Promise<void> {
   await settled(page)
-  expect(await barriers(page), name).toEqual([])
+  expect(await a11yViolations(page), name).toEqual([])
   expect(await tooWide(page), name).toBeLessThanOrEqual(0)
-  await keepPicture(page, name)
+  await saveScreenshot(page, name)
 }
 
 /** What stands in the picture of a screen, read by two readers that know nothing of each other. */
@@ -76,14 +76,14 @@ const shownCode = async (page: Page): Promise<Buffer> => {
 
 test('from the registration to the year, with the host out of range', { timeout: 360_000 }, async () => {
   const [member, secretary, committee] = [
-    await faces.openAs(who.member, '/'),
-    await faces.openAs(who.secretary, '/console', { size: 'console' }),
-    await faces.openAs(who.town, '/console', { size: 'console' }),
+    await site.openAs(who.member, '/'),
+    await site.openAs(who.secretary, '/console', { size: 'console' }),
+    await site.openAs(who.town, '/console', { size: 'console' }),
   ]
   const [host, door, recorder] = [
-    await faces.openAs(who.kunming, '/console', { size: 'console' }),
-    await faces.openAs(who.atTheDoor, '/'),
-    await faces.openAs(who.recorder, '/'),
+    await site.openAs(who.kunming, '/console', { size: 'console' }),
+    await site.openAs(who.atTheDoor, '/'),
+    await site.openAs(who.recorder, '/'),
   ]
 
   // He registers on his phone; what is advised is said before anything is sent.
@@ -106,7 +106,7 @@ test('from the registration to the year, with the host out of range', { timeout:
   await secretary.getByText('滇池建筑公司').first().waitFor()
   await looked(secretary, 'console-floating-registration')
   // Was: a notice without a button for the one, and nothing at all for the other, who alone can issue it.
-  const pocket = await faces.openAs(who.secretary, '/')
+  const pocket = await site.openAs(who.secretary, '/')
   await pocket.getByRole('heading', { name: /龙正华.*还没有支部联系人/ }).waitFor()
   await looked(pocket, 'home-turn-away')
   await pocket.getByRole('link', { name: '定联系人' }).click()
@@ -271,7 +271,7 @@ test('from the registration to the year, with the host out of range', { timeout:
   await looked(host, 'console-floating-door')
 
   // And a stranger, with nothing but the bundle the platform gives to everybody.
-  const trust = await openTrust(new Uint8Array(await (await fetch(`${faces.url}/pass/trust`)).arrayBuffer()))
+  const trust = await openTrust(new Uint8Array(await (await fetch(`${site.url}/pass/trust`)).arrayBuffer()))
   await go(member, '/pass')
   const verdict = await verify(await readBoth(await shownCode(member)), trust, new Date())
   expect(verdict.outcome).toBe('VALID')

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import sharp from 'sharp'
 import { expect, onTestFinished, test } from 'vitest'
 import { launch } from './browser.ts'
-import { looked } from './testSite.ts'
+import { checkPage } from './testSite.ts'
 import { install, startGateway } from './go-live/install.ts'
 import { type County, createCounty, press } from './go-live/people.ts'
 import { identityNumber, initialise, loadCounty } from './go-live/wizard.ts'
@@ -13,7 +13,7 @@ const close = (...pages: Page[]) => Promise.all(pages.map((page) => page.context
 async function holdMeeting(county: County): Promise<void> {
   const secretary = await county.openAs('secretary', '/')
   await secretary.locator('option', { hasText: '支部书记 · 金水河村党支部' }).waitFor({ state: 'attached' })
-  await looked(secretary, 'go-live-secretary')
+  await checkPage(secretary, 'go-live-secretary')
   await secretary.getByRole('link', { name: '支部', exact: true }).click()
   await secretary.getByRole('link', { name: '安排' }).first().click()
   await secretary.getByRole('checkbox', { name: '支部党员大会' }).check()
@@ -128,7 +128,7 @@ test('a county goes live from its workbooks, and its screen counts a meeting, a 
   await admin.goto('/screen')
   await expect.poll(() => admin.getByTestId('counter-gatherings').locator('b').innerText()).toBe('1')
   expect(await admin.getByTestId('counter-attendance').innerText()).toContain('实到 3 / 应到 3')
-  await looked(admin, 'go-live-screen')
+  await checkPage(admin, 'go-live-screen')
   await admin.getByRole('link', { name: '治理和服务' }).click()
   for (const name of ['随手拍 本月收到 1', '随手拍 在办 0', '便民服务 本月办结 1'])
     await admin.getByRole('button', { name, exact: true }).waitFor()

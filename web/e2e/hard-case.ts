@@ -1,7 +1,7 @@
 /** One hard case through a whistle and three co-building units. Each finds it on 今天, and nobody loads a page twice. */
 import type { Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { barriers, type Faces, keepPicture, settled, toPage } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, settled, toPage } from './testSite.ts'
 import { type Answers, fill } from './fill.ts'
 
 const what = '楼顶的彩钢房租给了商户，巷子路烂，吊车进不去'
@@ -26,7 +26,7 @@ async function act(page: Page, stands: string, step: string, answers?: Answers):
 }
 
 /** What a community does with its units and residents is found where each of them looks for it. */
-export async function whereItIsFound(faces: Faces): Promise<void> {
+export async function whereItIsFound(site: TestSite): Promise<void> {
   const shown = (found: Locator) =>
     found
       .first()
@@ -35,7 +35,7 @@ export async function whereItIsFound(faces: Faces): Promise<void> {
         () => true,
         () => false,
       )
-  const desk = await faces.openAs('普秀兰', '/console', { size: 'console' })
+  const desk = await site.openAs('普秀兰', '/console', { size: 'console' })
   await desk.locator('.rail').waitFor()
   await desk.keyboard.press('Control+k')
   await desk.getByRole('dialog').getByRole('combobox').fill('共建')
@@ -47,32 +47,32 @@ export async function whereItIsFound(faces: Faces): Promise<void> {
     .locator('.rail a')
     .evaluateAll((all) => all.filter((a) => a.scrollWidth > a.clientWidth).map((a) => a.textContent))
   expect.soft(tooLong).toEqual([])
-  const phone = await faces.openAs('鲁永康', '/services')
+  const phone = await site.openAs('鲁永康', '/services')
   expect.soft(await shown(phone.getByRole('link', { name: /^志愿服务记录/ })), 'volunteering').toBe(true)
-  await phone.goto(`${faces.url}/near?area=532301102006`)
+  await phone.goto(`${site.url}/near?area=532301102006`)
   expect.soft(await shown(phone.getByRole('link', { name: /电动车.*社区议事/ })), 'a topic').toBe(true)
   await Promise.all([desk, phone].map((page) => page.context().close()))
 }
 
-export async function hardCase(faces: Faces): Promise<void> {
-  const caller = await faces.openAs('普秀兰', '/console/reports?view=all', {
+export async function hardCase(site: TestSite): Promise<void> {
+  const caller = await site.openAs('普秀兰', '/console/reports?view=all', {
     size: 'console',
   })
   const record = caller.locator('.beside-record')
   await caller.getByText(report).click()
   await record.getByRole('link', { name: /吹哨/ }).click()
   await fill(record.locator('form'), { 什么事: what, 吹哪种哨: ['攻坚哨'], 牵头: '物业', 第二个: '公路分局', 第三个: '市场监督' })
-  await keepPicture(caller, 'hard-case-call')
+  await saveScreenshot(caller, 'hard-case-call')
   await record.locator('button[type=submit]').click()
   await record.locator('.time-line').waitFor()
 
-  expect.soft(await barriers(caller)).toEqual([])
+  expect.soft(await a11yViolations(caller)).toEqual([])
 
   const units = await Promise.all(
     Object.entries(parts).map(async ([name, done], n) => {
-      const page = await faces.openAs(name, '/console', { size: 'console' })
+      const page = await site.openAs(name, '/console', { size: 'console' })
       await page.getByText(what).waitFor()
-      await keepPicture(page, `hard-case-today-${n + 1}`)
+      await saveScreenshot(page, `hard-case-today-${n + 1}`)
       await act(page, '待应哨', '收到，我们来')
       return { page, done }
     }),
@@ -87,12 +87,12 @@ export async function hardCase(faces: Faces): Promise<void> {
       .locator('.time-line')
       .getByText(/已吹哨/)
       .waitFor()
-    await keepPicture(page, 'hard-case-report')
+    await saveScreenshot(page, 'hard-case-report')
   }
 
   await act(caller, '待评价', '评价', { 事情解决了吗: ['解决了'], 居民怎么说: '三家一起来，一个星期就拆了' })
   await settled(caller)
   for (const done of Object.values(parts)) expect(await record.innerText()).toContain(done)
-  await keepPicture(caller, 'hard-case-rated')
+  await saveScreenshot(caller, 'hard-case-rated')
   await Promise.all([caller, ...units.map(({ page }) => page)].map((page) => page.context().close()))
 }

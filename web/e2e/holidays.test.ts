@@ -1,13 +1,13 @@
 /** A top administrator enters a year from the notice's text, and confirms a default value of a rule. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addDays, calendarOf, dayOf } from '#rules'
-import { type Faces, looked, openFaces, toPage } from './testSite.ts'
+import { type TestSite, checkPage, createTestSite, toPage } from './testSite.ts'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 const inChinese = (day: string) => `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
 
@@ -24,16 +24,16 @@ test('a pasted notice fills the form, a mistake is named, and the saved year is 
   const wednesday = days.find(({ day, weekday }) => weekday === 3 && day > addDays(`${year}-01-01`, 5))?.day ?? ''
   const notice = `国务院办公厅关于${year}年部分节假日安排的通知\n${lines.join('\n')}八、州庆：11月18日放假。`
 
-  const page = await faces.openAs('王海燕', `/console/holidays?year=${year}`, { size: 'console' })
+  const page = await site.openAs('王海燕', `/console/holidays?year=${year}`, { size: 'console' })
   await page.getByRole('button', { name: /录入节假日|修改节假日/ }).click()
   await page.getByLabel('通知原文').fill(`${notice}${inChinese(wednesday)}上班。`)
   await page.getByText('不是周六或周日').waitFor()
-  await looked(page, 'holidays-form')
+  await checkPage(page, 'holidays-form')
   await page.getByLabel('通知原文').fill(notice)
   await page.getByRole('button', { name: '保存' }).click()
   await page.getByText(/管理员于.*录入/).waitFor()
   expect(await page.locator('[data-day=off][title=州庆]').textContent()).toBe('18休')
-  await looked(page, 'holidays')
+  await checkPage(page, 'holidays')
 
   await page.route('**/api/holiday-schedules', (route) => route.abort())
   await page.reload()
@@ -41,12 +41,12 @@ test('a pasted notice fills the form, a mistake is named, and the saved year is 
 })
 
 test('a default is found by its filter and leaves the list once confirmed', async () => {
-  const page = await faces.openAs('王海燕', '/console', { size: 'console' })
+  const page = await site.openAs('王海燕', '/console', { size: 'console' })
   await toPage(page, '规则')
   await page.getByLabel('找规则').waitFor()
   await page.goto(`${page.url().split('?')[0]}?which=unconfirmed&rule=LIFE-TALK`)
   await page.getByText('未与文件原文核对').waitFor()
-  await looked(page, 'rule-defaults')
+  await checkPage(page, 'rule-defaults')
   await page.getByRole('button', { name: '确认默认值' }).click()
   await page.getByText(/王海燕于.*确认/).waitFor()
   expect(await page.getByRole('row', { name: /谈心谈话每年/ }).count()).toBe(0)

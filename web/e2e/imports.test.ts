@@ -4,13 +4,13 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { checkCharacter } from '#rules'
 import { buildWorkbook } from '../../server/test/importFile.ts'
-import { barriers, type Faces, keepPicture, openFaces } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 const identityNumber = (digits: string) => digits + checkCharacter(digits)
 
@@ -20,12 +20,12 @@ async function download(page: Page, button: string): Promise<exceljs.Workbook> {
 }
 
 async function checkPage(page: Page, name: string): Promise<void> {
-  await keepPicture(page, `console-import-${name}`)
-  expect.soft(await barriers(page), name).toEqual([])
+  await saveScreenshot(page, `console-import-${name}`)
+  expect.soft(await a11yViolations(page), name).toEqual([])
 }
 
 test('an untidy roster is mapped, corrected and imported, and an earlier import is undone', { timeout: 240_000 }, async () => {
-  const page = await faces.openAs('杨志强', '/console/imports?kind=roster', { size: 'console' })
+  const page = await site.openAs('杨志强', '/console/imports?kind=roster', { size: 'console' })
   const state = (text: string) => page.getByRole('status').getByText(text, { exact: true }).waitFor({ timeout: 60_000 })
   expect((await download(page, '下载模板')).worksheets.map(({ name }) => name)).toEqual(['党员名册', '填写说明'])
   await checkPage(page, 'upload')

@@ -1,18 +1,18 @@
 /** The head of a county draws a grid and lays official boundaries under it; the browser asks no other address. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type Faces, inBothThemes, keepPicture, openFaces } from './testSite.ts'
+import { type TestSite, checkBothThemes, saveScreenshot, createTestSite } from './testSite.ts'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 }, 180_000)
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 const ring = '[103.138,22.612],[103.14,22.63],[103.16,22.631],[103.163,22.611],[103.138,22.612]'
 const file = { name: '边界.geojson', mimeType: 'application/geo+json', buffer: Buffer.from(`{"type":"Polygon","coordinates":[[${ring}]]}`) }
 
 test('a grid is drawn by keys and mouse, and official boundaries stand on the map with their number', async () => {
-  const page = await faces.openAs('段永平', '/console/map', { size: 'console' })
+  const page = await site.openAs('段永平', '/console/map', { size: 'console' })
   const press = (name: string) => page.getByRole('button', { name }).click()
   for (const name of ['金水河镇', '金水河村', '画网格']) await press(name)
   const record = page.locator('.beside-record')
@@ -25,7 +25,7 @@ test('a grid is drawn by keys and mouse, and official boundaries stand on the ma
   for (const x of [150, 60]) await map.click({ position: { x, y: 150 } })
   await press('退回一点')
   expect(await corners.inputValue()).toMatch(/^103.1505, 22.621; 103.1505, 22.623\d*; [^;]+$/)
-  await inBothThemes(page, 'console-grid')
+  await checkBothThemes(page, 'console-grid')
   await record.locator('[type=submit]').click()
   await page.locator('.map-page canvas', { hasText: '新寨网格' }).waitFor()
   await record.waitFor({ state: 'detached' })
@@ -39,7 +39,7 @@ test('a grid is drawn by keys and mouse, and official boundaries stand on the ma
   await page.getByText('审图号 云S(2026)001号').waitFor()
   await record.waitFor({ state: 'detached' })
   await press('官方边界')
-  await keepPicture(page, 'console-map')
+  await saveScreenshot(page, 'console-map')
   await record.getByRole('button', { name: /撤\s?下/ }).click()
   await page.locator('.map-approval').waitFor({ state: 'detached' })
 })

@@ -5,19 +5,19 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addDays, dayOf } from '#rules'
-import { barriers, type Faces, keepPicture, openFaces } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 import { ask } from './phone.ts'
 
-let faces: Faces
+let site: TestSite
 /** Who changes things meanwhile, by the platform alone. */
 let recorder: Page
 let organisationId: string
 beforeAll(async () => {
-  faces = await openFaces()
-  recorder = await faces.openAs('白云芬', '/')
+  site = await createTestSite()
+  recorder = await site.openAs('白云芬', '/')
   organisationId = (await ask<{ member: { organisationId: string } }>(recorder, 'GET', '/me')).member.organisationId
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 const tomorrow = () => addDays(dayOf(new Date()), 1)
 
@@ -60,8 +60,8 @@ async function readAgain(page: Page, part: string): Promise<void> {
 }
 
 async function openAtDesk(who: string, path: string): Promise<Page> {
-  const page = await faces.openAs(who, '/console', { size: 'console' })
-  await page.goto(`${faces.url}/console${path}`)
+  const page = await site.openAs(who, '/console', { size: 'console' })
+  await page.goto(`${site.url}/console${path}`)
   return page
 }
 
@@ -78,8 +78,8 @@ test('a plan at a desk: each field that somebody else changed is shown, in words
   const both = page.getByRole('alert').filter({ hasText: '刚被别人改过' })
   await both.getByRole('row', { name: /^结束时间 — 21:00/ }).waitFor()
   await both.getByRole('row', { name: /^方式/ }).waitFor()
-  expect(await barriers(page)).toEqual([])
-  await keepPicture(page, 'console-meanwhile')
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'console-meanwhile')
   expect(await now()).toMatchObject({ place: '活动室', plannedEnd: expect.anything() as string })
   await page.getByRole('button', { name: '用最新的' }).click()
   expect(await page.getByLabel('几点结束（可不填）', { exact: true }).inputValue()).toBe('21:00')
@@ -106,7 +106,7 @@ test('a plan at a desk: what is still being typed is read, or asked for again', 
   await page.locator('.ant-select-dropdown:visible').waitFor({ state: 'detached' })
   await page.keyboard.press('Control+Enter')
   expect(await amiss(page, '主持人')).toContain('王不在')
-  await keepPicture(page, 'console-nobody')
+  await saveScreenshot(page, 'console-nobody')
   expect((await now()).place).toBe('活动室')
 
   await page.getByLabel('主持人').fill('李阿普')
@@ -117,8 +117,8 @@ test('a plan at a desk: what is still being typed is read, or asked for again', 
 
 test('a plan on the phone is put together with what others changed while it was open', async () => {
   const { id, now, change } = await plan()
-  const phone = await faces.openAs('李阿普', '/')
-  await phone.goto(`${faces.url}/meetings/${organisationId}/${id}/edit`)
+  const phone = await site.openAs('李阿普', '/')
+  await phone.goto(`${site.url}/meetings/${organisationId}/${id}/edit`)
   await phone.getByLabel('标题').fill('修上段水渠')
   await change({ place: '村委会' })
   await readAgain(phone, id)
@@ -152,7 +152,7 @@ test('a theme-day kit and a study pack', async () => {
   ]
   for (const { path, first, second, open, differs } of things) {
     await ask(page, 'PUT', path, first)
-    await page.goto(`${faces.url}/console${open}`)
+    await page.goto(`${site.url}/console${open}`)
     await page.getByRole('button', { name: '修改', exact: true }).click()
     await page.getByLabel(/^(主题|标题)$/).fill('另一个名字')
     const { version } = await ask<{ version: number }>(page, 'PUT', path, { ...first, ...second, version: 1 })
@@ -204,15 +204,15 @@ test('an entry of the branch that is corrected by two', async () => {
 })
 
 test('a registration on the phone', async () => {
-  const phone = await faces.openAs('盘文亮', '/')
+  const phone = await site.openAs('盘文亮', '/')
   const { member } = await ask<{ member: { memberId: string } }>(phone, 'GET', '/me')
   const id = crypto.randomUUID()
   const going = { reason: 'WORK', destination: { areaCode: '440000000000', fixed: false }, outOn: tomorrow() }
   await ask(phone, 'PUT', `/me/floating/${id}`, going)
-  await phone.goto(`${faces.url}/floating`)
+  await phone.goto(`${site.url}/floating`)
   await phone.getByRole('button', { name: '改登记' }).click()
   await phone.getByLabel('预计哪天回').fill(addDays(tomorrow(), 30))
-  const secretary = await faces.openAs('李阿普', '/')
+  const secretary = await site.openAs('李阿普', '/')
   const path = `/organisations/${organisationId}/floating/${id}`
   await ask(secretary, 'PUT', path, { ...going, memberId: member.memberId, note: '每周通话', version: 1 })
   await readAgain(phone, '/me/floating')

@@ -4,22 +4,22 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { barriers, type Faces, keepPicture, openFaces, settled } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, settled } from './testSite.ts'
 
 const mostTapsAndKeys = 40
 
-let faces: Faces
+let site: TestSite
 /** The meeting the first story records; the second goes on with it. */
 let meeting: string
 beforeAll(async () => {
-  faces = await openFaces({ offline: true })
+  site = await createTestSite({ offline: true })
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 async function openPhone(name: string, path = '/'): Promise<Page> {
-  const page = await faces.openAs(name, '/')
+  const page = await site.openAs(name, '/')
   await page.locator('.tabs').waitFor()
-  if (path !== '/') await page.goto(`${faces.url}${path}`)
+  if (path !== '/') await page.goto(`${site.url}${path}`)
   await settled(page)
   return page
 }
@@ -92,11 +92,11 @@ test(`a secretary records an ordinary meeting of eleven with at most ${mostTapsA
   await member.getByRole('button', { name: '我会到' }).click()
   await told
   await member.getByText('说了会到').waitFor()
-  await keepPicture(member, 'minutes-answered')
+  await saveScreenshot(member, 'minutes-answered')
 
-  await page.goto(`${faces.url}${meeting}`)
+  await page.goto(`${site.url}${meeting}`)
   await page.getByText('会到：盘文亮').waitFor()
-  expect(await barriers(page)).toEqual([])
+  expect(await a11yViolations(page)).toEqual([])
   const hand = counting(page)
 
   // Soon after midnight the evening was yesterday: it is written up.
@@ -109,7 +109,7 @@ test(`a secretary records an ordinary meeting of eleven with at most ${mostTapsA
   // Called to the border after all: 到 → 线上 → 请假.
   for (let tap = 0; tap < 2; tap += 1) await hand.tap(/盘文亮/)
   await hand.choose('盘文亮请假的原因', '巡边')
-  await keepPicture(page, 'minutes-roll')
+  await saveScreenshot(page, 'minutes-roll')
 
   await hand.tapLink('写记录')
   await page.getByLabel('第 1 项议题', { exact: true }).waitFor()
@@ -133,8 +133,8 @@ test(`a secretary records an ordinary meeting of eleven with at most ${mostTapsA
   await page.getByRole('radio', { name: '接收党员、转正' }).check()
   await page.getByLabel('缺席党员的书面意见').fill('1')
   await page.getByRole('radio', { name: '一般事项' }).check()
-  await keepPicture(page, 'minutes-record')
-  expect(await barriers(page)).toEqual([])
+  await saveScreenshot(page, 'minutes-record')
+  expect(await a11yViolations(page)).toEqual([])
 
   // The page is closed in the middle of it: what was written is still there.
   await page.reload()
@@ -142,21 +142,21 @@ test(`a secretary records an ordinary meeting of eleven with at most ${mostTapsA
   expect(await page.getByLabel('说了什么、怎么定的').first().inputValue()).toContain('同意先修水渠')
   await hand.tap('签名并存下')
   await page.getByRole('heading', { name: '签名' }).waitFor()
-  await keepPicture(page, 'minutes-signed')
+  await saveScreenshot(page, 'minutes-signed')
   console.log(`an ordinary meeting of eleven: ${hand.count()} taps and keys`)
   expect(hand.count()).toBeLessThanOrEqual(mostTapsAndKeys)
 })
 
 test('on patrol the agenda is read first; what is said waits on the phone and counts when the recorder says so', async () => {
   const member = await openPhone('盘文亮')
-  await member.goto(`${faces.url}${meeting}/patrol`)
+  await member.goto(`${site.url}${meeting}/patrol`)
   await member.getByRole('heading', { name: '我说几句' }).waitFor()
-  expect(await barriers(member)).toEqual([])
+  expect(await a11yViolations(member)).toEqual([])
   await member.context().setOffline(true)
   await member.getByLabel('或者写几句').fill('同意。界桩那边一切正常。')
   await member.getByRole('button', { name: '发给支部' }).click()
   await member.getByText('本地已存 1 项').waitFor()
-  await keepPicture(member, 'minutes-patrol')
+  await saveScreenshot(member, 'minutes-patrol')
   await member.context().setOffline(false)
   await member.locator('.truth-line').waitFor({ state: 'detached', timeout: 30_000 })
   await member.getByText('等记录人决定').waitFor()
@@ -165,10 +165,10 @@ test('on patrol the agenda is read first; what is said waits on the phone and co
   await recorder.getByText('界桩那边一切正常').waitFor()
   await recorder.getByRole('button', { name: '计为线上到会' }).first().click()
   await recorder.getByText('已计为线上到会').waitFor()
-  await keepPicture(recorder, 'minutes-decided')
+  await saveScreenshot(recorder, 'minutes-decided')
 
-  await recorder.goto(`${faces.url}/meetings/exemptions`)
+  await recorder.goto(`${site.url}/meetings/exemptions`)
   await settled(recorder)
-  expect(await barriers(recorder)).toEqual([])
-  await keepPicture(recorder, 'minutes-exemptions')
+  expect(await a11yViolations(recorder)).toEqual([])
+  await saveScreenshot(recorder, 'minutes-exemptions')
 })

@@ -5,30 +5,30 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { timeOf } from '../shared/dates.ts'
-import { barriers, type Faces, inBothThemes, keepPicture, type Look, openFaces, settled } from './testSite.ts'
+import { a11yViolations, type TestSite, checkBothThemes, saveScreenshot, type Look, createTestSite, settled } from './testSite.ts'
 import { inStore } from './phone.ts'
 
 const secretary = '李阿普'
 const recorder = '白云芬'
 const member = '盘文亮'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces({ offline: true, dutyDue: true })
+  site = await createTestSite({ offline: true, dutyDue: true })
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 const atHeading = (page: Page, name: string | RegExp) => page.getByRole('heading', { level: 1, name }).waitFor()
 async function openPhone(name: string, path = '/', look: Look = {}): Promise<Page> {
-  const page = await faces.openAs(name, '/', look)
+  const page = await site.openAs(name, '/', look)
   await page.locator('.tabs').waitFor()
-  if (path !== '/') await page.goto(`${faces.url}${path}`)
+  if (path !== '/') await page.goto(`${site.url}${path}`)
   await settled(page)
   return page
 }
 
 async function go(page: Page, path: string): Promise<void> {
-  await page.goto(`${faces.url}${path}`)
+  await page.goto(`${site.url}${path}`)
   await page.locator('.page main').waitFor()
   await settled(page)
 }
@@ -98,7 +98,7 @@ describe('every page', () => {
     const page = await openPhone(secretary)
     for (const [name, path] of await allPages(page)) {
       await turn(page, path)
-      await inBothThemes(page, `mobile-${name}`)
+      await checkBothThemes(page, `mobile-${name}`)
       await page.evaluate(() => (document.documentElement.style.fontSize = '34px'))
       expect.soft(await tooWide(page), `${name} at double text size`).toBeLessThanOrEqual(0)
       await page.evaluate(() => document.documentElement.style.removeProperty('font-size'))
@@ -112,8 +112,8 @@ describe('every page', () => {
     await page.reload()
     for (const [name, path] of await allPages(page)) {
       await turn(page, path)
-      expect.soft(await barriers(page, 'elder'), name).toEqual([])
-      await keepPicture(page, `mobile-${name}-elder`)
+      expect.soft(await a11yViolations(page, 'elder'), name).toEqual([])
+      await saveScreenshot(page, `mobile-${name}-elder`)
       await page.setViewportSize({ width: 320, height: 640 })
       expect.soft(await tooWide(page), `${name} at 320 px`).toBeLessThanOrEqual(0)
       await page.setViewportSize({ width: 360, height: 780 })
@@ -155,15 +155,15 @@ describe('a gathering', () => {
     // The member scans the code on the recorder's phone: the camera opens the address, nothing is left to tap.
     await go(notes, `${path}/code`)
     await notes.locator('.qr').waitFor()
-    await keepPicture(notes, 'mobile-story-code')
+    await saveScreenshot(notes, 'mobile-story-code')
     await go(mine, `${path}/sign-in?token=old`)
     expect(await mine.getByRole('alert').textContent()).toContain('已过期')
     const token = (await notes.locator('.code-words code').textContent())?.replace(' ', '')
     await go(mine, `${path}/sign-in?token=${token}`)
     await mine.locator('.signed-in', { hasText: /已签到 \d\d:\d\d/ }).waitFor()
     expect(await mine.locator('.signed-in').textContent()).toContain('没有记录位置')
-    expect(await barriers(mine)).toEqual([])
-    await keepPicture(mine, 'mobile-story-signed-in')
+    expect(await a11yViolations(mine)).toEqual([])
+    await saveScreenshot(mine, 'mobile-story-signed-in')
 
     // Roll-call: a tap cycles, the heading counts, saving is continuous.
     await go(notes, `${path}/roll`)
@@ -183,7 +183,7 @@ describe('a gathering', () => {
     await notes.getByRole('button', { name: /其余 \d+ 人都到/ }).click()
     await notes.locator('.arithmetic .ok', { hasText: '支部党员大会：有效' }).waitFor()
     await notes.getByRole('status').getByText('已保存').waitFor()
-    await keepPicture(notes, 'mobile-story-roll')
+    await saveScreenshot(notes, 'mobile-story-roll')
 
     // The record, with a vote; that its votes do not add up is said while they are typed.
     await notes.getByRole('link', { name: '写记录' }).click()
@@ -214,12 +214,12 @@ describe('a gathering', () => {
     await chair.locator('.meeting-card', { hasText: '冬季巡边' }).getByRole('link', { name: '去确认记录' }).click()
     await chair.getByRole('button', { name: '确认' }).click()
     await chair.getByRole('dialog').waitFor()
-    expect(await barriers(chair)).toEqual([])
-    await keepPicture(chair, 'mobile-story-confirm')
+    expect(await a11yViolations(chair)).toEqual([])
+    await saveScreenshot(chair, 'mobile-story-confirm')
     await chair.getByRole('dialog').getByRole('button', { name: '确认' }).click()
     await chair.locator('.state', { hasText: '已确认' }).waitFor()
     await chair.locator('.fulfilled', { hasText: '支部党员大会' }).waitFor({ timeout: 15_000 })
-    await keepPicture(chair, 'mobile-story-fulfilled')
+    await saveScreenshot(chair, 'mobile-story-fulfilled')
     await chair.getByRole('button', { name: '归档' }).click()
     await chair.locator('.state', { hasText: '已归档' }).waitFor()
 
@@ -249,7 +249,7 @@ describe('a gathering', () => {
       .getByRole('status')
       .getByText(/已存在本机/)
       .waitFor()
-    await keepPicture(page, 'mobile-roll-offline')
+    await saveScreenshot(page, 'mobile-roll-offline')
     await page.context().setOffline(false)
     await page.getByRole('status').getByText('已保存').waitFor({ timeout: 15_000 })
     await page.reload()
@@ -266,8 +266,8 @@ describe('home', () => {
     const sheet = page.getByRole('dialog')
     await sheet.getByText('依据').waitFor()
     expect(await sheet.textContent()).toMatch(/应 \d+ 次，已 \d+ 次.*《.+》/)
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'mobile-why')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'mobile-why')
     await page.keyboard.press('Escape')
     expect(await page.getByRole('dialog').count()).toBe(0)
   })
@@ -295,14 +295,14 @@ describe('states', () => {
     for (let month = 0; month < 4; month += 1) await page.getByRole('button', { name: '下个月' }).click()
     await settled(page)
     expect(await page.locator('[data-state=empty]').textContent()).toContain('支部发出通知后会出现在这里')
-    await keepPicture(page, 'mobile-meetings-empty')
+    await saveScreenshot(page, 'mobile-meetings-empty')
   })
 
   test('what does not exist, and what is not mine, is said in a sentence', async () => {
     const page = await openPhone(member, '/meetings/00000000-0000-7000-8000-000000000001/00000000-0000-7000-8000-000000000002')
     await page.locator('[data-state=error]').waitFor()
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'mobile-error')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'mobile-error')
   })
 
   test('the second visit opens without a network and shows what is kept; what is kept about people cannot be read', async () => {
@@ -325,12 +325,12 @@ describe('states', () => {
     await go(page, '/')
     await page.locator('.truth-line').getByText('没有网络').waitFor()
     expect(await page.locator('.page h1').first().textContent()).toContain(member)
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'mobile-offline')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'mobile-offline')
   })
 
   test('can be installed: a manifest with its icons', async () => {
-    const page = await faces.open('/')
+    const page = await site.open('/')
     const href = await page.locator('link[rel=manifest]').getAttribute('href')
     const manifest = await page.evaluate(async (address) => {
       const { icons } = (await (await fetch(address)).json()) as { icons: { src: string }[] }
@@ -342,7 +342,7 @@ describe('states', () => {
 })
 
 test('the keyboard does everything: sign in, the tabs, a switch, a sheet', async () => {
-  const page = await faces.open('/')
+  const page = await site.open('/')
   await page.locator('.sign-in-demo button').first().waitFor()
   const tabTo = async (name: string, whole = false) => {
     for (let step = 0; step < 60; step += 1) {

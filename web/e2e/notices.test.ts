@@ -8,11 +8,11 @@ import { fileURLToPath } from 'node:url'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { notify, sql, transact } from '#platform'
-import { innerModules } from '../../server/intranet.ts'
+import { intranetModules } from '../../server/intranet.ts'
 import { filesBelow } from '../../server/test/importGraph.ts'
-import { type Faces, openFaces, settled } from './testSite.ts'
+import { type TestSite, createTestSite, settled } from './testSite.ts'
 
-const home = fileURLToPath(new URL('../..', import.meta.url))
+const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 const secretary = '李阿普'
 /** Only an expert has it: assessment/session.ts opens it from 今天 on both faces. */
 const isOfExperts = (address: string) => address.startsWith('/sessions/')
@@ -31,11 +31,11 @@ const isAssessing = (address: string) => /^\/console\/(scheme$|\w+\?assessment=)
 /** Pages of the administrators. */
 const isSettings = (address: string) => /^\/console\/(holidays|post-batches|directory|setup|sms)\b/.test(address)
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 }, 180_000)
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 /** Files whose paths are no pages: addresses of other systems, of icons, and paths in the agency tree. */
 const toOthers = [
@@ -46,16 +46,16 @@ const toOthers = [
 ].map((file) => `server/modules/${file}.ts`)
 
 /** Their pages exist on the intranet only: two-zones.test.ts goes to some of them from 今天. */
-const isInner = (path: string) => innerModules.some(({ name }) => path.startsWith(`server/modules/intranet/${name}/`))
+const isInner = (path: string) => intranetModules.some(({ name }) => path.startsWith(`server/modules/intranet/${name}/`))
 /** Where those of the intranet are sent who are told of late cases. */
 const ofInnerRoles = '/console/'
 
 /** All addresses in the modules, as they are written there: nothing else in them begins with a slash and a small letter. */
 function addresses(): string[] {
-  const files = [...filesBelow(home, 'server/modules'), 'web/shared/tasks.ts'].filter(
+  const files = [...filesBelow(projectRoot, 'server/modules'), 'web/shared/tasks.ts'].filter(
     (path) => !path.endsWith('.test.ts') && !toOthers.includes(path) && !isInner(path),
   )
-  const written = files.flatMap((path) => [...readFileSync(join(home, path), 'utf8').matchAll(/(['`])(\/[a-z].*?)\1/g)])
+  const written = files.flatMap((path) => [...readFileSync(join(projectRoot, path), 'utf8').matchAll(/(['`])(\/[a-z].*?)\1/g)])
   return [...new Set(written.map(([, , address = '']) => address))]
 }
 
@@ -76,7 +76,7 @@ async function tellAll(hrefs: readonly string[], accountId: string): Promise<voi
     href,
     once: href,
   }))
-  await transact(faces.house.jobsPool, (ctx) => notify(ctx, notices))
+  await transact(site.app.jobsPool, (ctx) => notify(ctx, notices))
 }
 
 /** Opens what each link leads to: inside the face as a tap does, the other face by its address. @returns those that lead nowhere */
@@ -86,22 +86,22 @@ async function openEach(page: Page, list: string): Promise<string[]> {
     .locator(list)
     .evaluateAll((all) => all.map((link) => ({ to: link.getAttribute('href') ?? '', of: link.textContent })))
   expect(links.length).toBeGreaterThan(15)
-  const face = (address: string) => new URL(address, faces.url).pathname.startsWith('/console')
+  const face = (address: string) => new URL(address, site.url).pathname.startsWith('/console')
   for (const { to, of } of links) {
     if (face(to) === face(page.url())) await page.evaluate((address) => history.pushState(null, '', address), to)
-    else await page.goto(`${faces.url}${to}`)
+    else await page.goto(`${site.url}${to}`)
     await page.locator('h1').first().waitFor()
     await settled(page)
     const { pathname } = new URL(page.url())
-    const isThere = pathname === new URL(to, faces.url).pathname || pathname.startsWith('/console/o/')
+    const isThere = pathname === new URL(to, site.url).pathname || pathname.startsWith('/console/o/')
     if (!isThere || (await page.getByText('没有这一页').count()) > 0) nowhere.push(`${of} → ${to}`)
   }
   return nowhere
 }
 
 test('every address that a notice carries opens a page, on the phone and on the console', async () => {
-  const phone = await faces.openAs(secretary, '/')
-  const { accountId, organisationId } = await transact(faces.house.jobsPool, (ctx) =>
+  const phone = await site.openAs(secretary, '/')
+  const { accountId, organisationId } = await transact(site.app.jobsPool, (ctx) =>
     ctx.get(sql<{ accountId: string; organisationId: string }>`
       select a.id as "accountId", p.node_id as "organisationId" from platform.account a join platform.post p on p.account_id = a.id
       where a.name = ${secretary} and p.role = 'BRANCH_SECRETARY'`),
@@ -114,27 +114,27 @@ test('every address that a notice carries opens a page, on the phone and on the 
     .filter((address) => !isRadar(address) && !isAssessing(address) && !isOfExperts(address) && !isSettings(address))
     .map((address) => filled(address, organisationId))
   await tellAll(hrefs, accountId)
-  await phone.goto(`${faces.url}/notices`)
+  await phone.goto(`${site.url}/notices`)
   await phone.locator('.notice a').first().waitFor()
   expect.soft(await openEach(phone, '.notice a')).toEqual([])
-  const desk = await faces.openAs(secretary, '/console/me/inbox', { size: 'console' })
+  const desk = await site.openAs(secretary, '/console/me/inbox', { size: 'console' })
   await desk.locator('.inbox b a').first().waitFor()
   expect.soft(await openEach(desk, '.inbox b a')).toEqual([])
-  const head = await faces.openAs('李春华', ofHeads, { size: 'console' })
+  const head = await site.openAs('李春华', ofHeads, { size: 'console' })
   await head.locator('a[href="/api/docs#tag-partners"]').waitFor()
-  await head.goto(`${faces.url}${ofStock}`)
+  await head.goto(`${site.url}${ofStock}`)
   await head.getByText('窗口要用的表格').waitFor()
-  const committee = await faces.openAs('周丽萍', filled(common.find(isRadar) ?? '', organisationId), { size: 'console' })
+  const committee = await site.openAs('周丽萍', filled(common.find(isRadar) ?? '', organisationId), { size: 'console' })
   await committee.locator('.tabs [aria-current]').getByText('转接').waitFor()
   for (const address of common.filter(isAssessing)) {
-    await committee.goto(`${faces.url}${filled(address, organisationId)}`)
+    await committee.goto(`${site.url}${filled(address, organisationId)}`)
     await committee.locator(`.tabs [aria-current][href^="${address.split('?')[0]}"]`).waitFor()
   }
-  const agent = await faces.openAs('盘秀英', ofRound, { size: 'console' })
+  const agent = await site.openAs('盘秀英', ofRound, { size: 'console' })
   await agent.locator('.tabs [aria-current]').getByText('上门清单').waitFor()
-  const top = await faces.openAs('王海燕', '/console', { size: 'console' })
+  const top = await site.openAs('王海燕', '/console', { size: 'console' })
   for (const address of common.filter(isSettings)) {
-    await top.goto(`${faces.url}${filled(address, organisationId)}`)
+    await top.goto(`${site.url}${filled(address, organisationId)}`)
     await top.locator(`.tabs [aria-current][href^="${address.split('?')[0]}"]`).waitFor()
   }
 }, 300_000)

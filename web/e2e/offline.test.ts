@@ -6,23 +6,23 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { lag, sql, transact } from '#platform'
 import { timeOf } from '../shared/dates.ts'
-import { barriers, type Faces, keepPicture, openFaces } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 import { openLine } from './network.ts'
 import { ask, inStore } from './phone.ts'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces({ offline: true })
+  site = await createTestSite({ offline: true })
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 /** The phone has put its shell and this gathering away for the time without a network. */
 async function isReady(page: Page, gatheringId: string): Promise<void> {
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))
-  await expect.poll(() => lag(faces.house.jobsPool, 'sync.changes')).toBe(0)
+  await expect.poll(() => lag(site.app.jobsPool, 'sync.changes')).toBe(0)
   const has = async () => {
     const since = new Date().toISOString()
-    await page.goto(`${faces.url}/sync`)
+    await page.goto(`${site.url}/sync`)
     await page.waitForFunction((moment) => (document.querySelector('time')?.dateTime ?? '') > moment, since)
     return (await inStore(page, 'shelf')).some(({ key }) => key.includes(gatheringId))
   }
@@ -51,8 +51,8 @@ async function beginLecture(recorder: Page, title: string): Promise<{ gatheringI
 }
 
 test('is opened, worked through, killed and counted once', async () => {
-  const recorder = await faces.openAs('白云芬', '/')
-  const member = await faces.openAs('盘文亮', '/')
+  const recorder = await site.openAs('白云芬', '/')
+  const member = await site.openAs('盘文亮', '/')
   const { gatheringId, path, page } = await beginLecture(recorder, '界河边的党课')
   // He asks for leave and comes after all.
   const { member: his } = await ask<{ member: { memberId: string } }>(member, 'GET', '/me')
@@ -61,7 +61,7 @@ test('is opened, worked through, killed and counted once', async () => {
 
   // Out of range. Reloaded, the app opens all the same.
   for (const phone of [recorder, member]) await phone.context().setOffline(true)
-  await recorder.goto(`${faces.url}${page}/roll`)
+  await recorder.goto(`${site.url}${page}/roll`)
   await truth(recorder).getByText('没有网络').waitFor()
   // Was: “请假 · 自己签到”.
   await recorder.locator('.name-leave').getByText('自己请的').waitFor()
@@ -69,11 +69,11 @@ test('is opened, worked through, killed and counted once', async () => {
   await truth(recorder).getByText('本地已存 1 项').waitFor()
   await recorder.getByRole('button', { name: /其余 \d+ 人都到/ }).click()
   await truth(recorder).getByText('本地已存 2 项').waitFor()
-  await keepPicture(recorder, 'offline-roll')
-  expect(await barriers(recorder)).toEqual([])
+  await saveScreenshot(recorder, 'offline-roll')
+  expect(await a11yViolations(recorder)).toEqual([])
 
   // The member signs in where the signal ends.
-  await member.goto(`${faces.url}${page}/sign-in`)
+  await member.goto(`${site.url}${page}/sign-in`)
   await member.getByRole('button', { name: /线上/ }).last().click()
   await member.getByText('界河边的党课').waitFor()
   await truth(member).getByText('本地已存 1 项').waitFor()
@@ -82,19 +82,19 @@ test('is opened, worked through, killed and counted once', async () => {
   const context = recorder.context()
   await recorder.close()
   const again = await context.newPage()
-  await again.goto(`${faces.url}/sync`)
+  await again.goto(`${site.url}/sync`)
   await again.getByText('待发送 2 项').waitFor()
-  await keepPicture(again, 'offline-outbox')
-  expect(await barriers(again)).toEqual([])
+  await saveScreenshot(again, 'offline-outbox')
+  expect(await a11yViolations(again)).toEqual([])
   // Was: a green dot and another age than the line above it.
-  await again.goto(faces.url)
+  await again.goto(site.url)
   await truth(again).getByText('数据截至').waitFor()
   expect(await again.locator('.fresh').count()).toBe(0)
-  await again.goto(`${faces.url}/me`)
+  await again.goto(`${site.url}/me`)
   await again.getByRole('button', { name: '退出登录' }).click()
   await again.getByText('还有 2 项没有送出').waitFor()
-  expect(await barriers(again)).toEqual([])
-  await keepPicture(again, 'offline-leaving')
+  expect(await a11yViolations(again)).toEqual([])
+  await saveScreenshot(again, 'offline-leaving')
   await again.getByRole('button', { name: '先不退出' }).click()
 
   // Back in range.
@@ -103,7 +103,7 @@ test('is opened, worked through, killed and counted once', async () => {
   const whole = () => ask<Whole>(again, 'GET', path)
   await expect.poll(async () => (await whole()).roster.filter(({ state }) => state.startsWith('PRESENT')).length).toBe(11)
   for (const phone of [again, member]) await expect.poll(() => truth(phone).count()).toBe(0)
-  const receipts = await transact(faces.house.jobsPool, (ctx) =>
+  const receipts = await transact(site.app.jobsPool, (ctx) =>
     ctx.query(sql<{ operation: string; count: number }>`select operation, count(*)::int as count from sync.act group by 1 order by 1`),
   )
   expect(receipts).toEqual([
@@ -117,14 +117,14 @@ test('is opened, worked through, killed and counted once', async () => {
  * the page of the meeting broke until the network was back.
  */
 test('what the platform refuses comes back by its name, and its form opens with every word', { timeout: 240_000 }, async () => {
-  const phone = await faces.openAs('白云芬', '/')
+  const phone = await site.openAs('白云芬', '/')
   const { gatheringId, path, page } = await beginLecture(phone, '村口的党课')
   const { roster } = await ask<{ roster: { memberId: string }[] }>(phone, 'GET', path)
   const mark = (on: Page, state: string, rows = roster) =>
     ask(on, 'PUT', `${path}/attendance`, { rows: rows.map(({ memberId }) => ({ memberId, state, deviceAt: new Date().toISOString() })) })
   await mark(phone, 'PRESENT_ONSITE')
   await isReady(phone, gatheringId)
-  await phone.goto(`${faces.url}${page}/record`)
+  await phone.goto(`${site.url}${page}/record`)
   await phone.getByLabel('会议记录').waitFor()
   await phone.context().setOffline(true)
   await phone.getByLabel('主持人').selectOption({ label: '李阿普' })
@@ -142,29 +142,29 @@ test('what the platform refuses comes back by its name, and its form opens with 
     .getByRole('alert')
     .filter({ hasText: /票数合计/ })
     .waitFor()
-  await keepPicture(phone, 'offline-amiss')
+  await saveScreenshot(phone, 'offline-amiss')
   await agree.fill(String(all))
   await phone.getByRole('button', { name: '签名并存下' }).click()
   await phone.getByRole('heading', { name: '决议' }).waitFor()
   await truth(phone).getByText('本地已存 1 项').waitFor()
 
   // Meanwhile the secretary has sent half of them home.
-  const secretary = await faces.openAs('李阿普', '/')
+  const secretary = await site.openAs('李阿普', '/')
   await mark(secretary, 'ABSENT', roster.slice(0, 5))
   await phone.context().setOffline(false)
   await truth(phone).getByText('有 1 项请您看一下').waitFor()
-  await phone.goto(faces.url)
+  await phone.goto(site.url)
   const card = phone.locator('.card', { hasText: '没有办成：会议记录（村口的党课）' })
   await card.getByText(/票数合计/).waitFor()
-  expect(await barriers(phone)).toEqual([])
-  await keepPicture(phone, 'offline-refused-home')
-  await phone.goto(`${faces.url}/sync`)
+  expect(await a11yViolations(phone)).toEqual([])
+  await saveScreenshot(phone, 'offline-refused-home')
+  await phone.goto(`${site.url}/sync`)
   // Was: the same reason twice. One is found, or this fails.
   await phone.getByText(/票数合计/).waitFor()
-  await keepPicture(phone, 'offline-refused')
+  await saveScreenshot(phone, 'offline-refused')
   await phone.getByRole('link', { name: '改好再送' }).click()
   expect(await phone.getByLabel('说了什么、怎么定的').inputValue()).toBe('先修上段，材料各家出')
-  await keepPicture(phone, 'offline-again')
+  await saveScreenshot(phone, 'offline-again')
   await phone.getByLabel('赞成').fill('1')
   await phone.getByRole('button', { name: '签名并存下' }).click()
   await phone.getByText('先修上段').waitFor()
@@ -173,8 +173,8 @@ test('what the platform refuses comes back by its name, and its form opens with 
 
 /** Was: a return before the departure was taken for a moment, refused, and the form was empty without a word. */
 test('a registration that cannot be says so at its field and keeps the rest', async () => {
-  const phone = await faces.openAs('盘文亮', '/')
-  await phone.goto(`${faces.url}/floating`)
+  const phone = await site.openAs('盘文亮', '/')
+  await phone.goto(`${site.url}/floating`)
   await phone.getByRole('radio', { name: '省外' }).check()
   await phone.getByLabel('哪个省').selectOption({ label: '广东省' })
   await phone.getByLabel('哪天走').fill('2031-12-28')
@@ -182,13 +182,13 @@ test('a registration that cannot be says so at its field and keeps the rest', as
   await phone.getByRole('button', { name: '登记外出' }).click()
   await phone.getByRole('alert').filter({ hasText: '预计返回不能早于外出日期' }).waitFor()
   expect(await phone.getByLabel('哪天走').inputValue()).toBe('2031-12-28')
-  expect(await barriers(phone)).toEqual([])
+  expect(await a11yViolations(phone)).toEqual([])
 })
 
 test('an answer that stops in the middle is none: what was done is kept, said to wait, and sent again by itself', async () => {
-  const line = await openLine(Number(new URL(faces.url).port))
+  const line = await openLine(Number(new URL(site.url).port))
   try {
-    const phone = await faces.open('/')
+    const phone = await site.open('/')
     await phone.goto(line.url)
     await phone.locator('.sign-in-demo button', { hasText: '白云芬' }).first().click()
     await phone.locator('.tabs').waitFor()

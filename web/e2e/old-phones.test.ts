@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { oldestNames } from '../browsers.ts'
 import { noOldChromium } from './browser.ts'
-import { barriers, type Faces, keepPicture, openFaces } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 
 const sizes = [
   ['phone', '/'],
@@ -22,52 +22,52 @@ function errorsOf(page: Page): string[] {
 }
 
 describe.skipIf(noOldChromium !== undefined)('in Chromium 92', () => {
-  let faces: Faces
+  let site: TestSite
   beforeAll(async () => {
-    faces = await openFaces({ age: 'old', offline: true })
+    site = await createTestSite({ age: 'old', offline: true })
   })
-  afterAll(() => faces.close())
+  afterAll(() => site.close())
 
   test.each(sizes)('the %s opens, and somebody signs in', async (size, path) => {
-    const page = await faces.open(path, { size })
+    const page = await site.open(path, { size })
     const errors = errorsOf(page)
     await page.reload()
     await page.locator('.sign-in-demo button').first().click()
     await page.locator('.sign-in').waitFor({ state: 'detached' })
     await page.locator('main').first().waitFor()
     await page.waitForLoadState('networkidle')
-    await keepPicture(page, size)
+    await saveScreenshot(page, size)
     expect(errors).toEqual([])
   })
 
   test('a pass can be checked', async () => {
-    const page = await faces.open('/verify')
+    const page = await site.open('/verify')
     const errors = errorsOf(page)
     await page.reload()
     await page.getByRole('heading', { level: 1 }).waitFor()
     await page.waitForLoadState('networkidle')
-    await keepPicture(page, 'verify')
+    await saveScreenshot(page, 'verify')
     expect(errors).toEqual([])
   })
 })
 
 describe('in the Chromium of today', () => {
-  let faces: Faces
+  let site: TestSite
   beforeAll(async () => {
-    faces = await openFaces()
+    site = await createTestSite()
   })
-  afterAll(() => faces.close())
+  afterAll(() => site.close())
 
   test('over plain http pages work as long as there is a network, and say what needs https', async () => {
-    const page = await faces.open('/verify')
+    const page = await site.open('/verify')
     const errors = errorsOf(page)
     // An address that is not this machine's: browsers give such a page no keys, no service worker and no random ids.
     await page.context().route('http://village.test/**', async (route) => {
       // The line on which calls ring never ends, so it cannot be handed on whole.
       if (route.request().resourceType() === 'eventsource') return route.abort()
       const { pathname, search } = new URL(route.request().url())
-      const headers = { ...(await route.request().allHeaders()), host: new URL(faces.url).host, origin: faces.url }
-      await route.fulfill({ response: await route.fetch({ url: `${faces.url}${pathname}${search}`, headers }) })
+      const headers = { ...(await route.request().allHeaders()), host: new URL(site.url).host, origin: site.url }
+      await route.fulfill({ response: await route.fetch({ url: `${site.url}${pathname}${search}`, headers }) })
     })
     await page.goto('http://village.test/')
     expect(await page.evaluate(() => [isSecureContext, 'randomUUID' in crypto])).toEqual([false, false])
@@ -75,7 +75,7 @@ describe('in the Chromium of today', () => {
     await page.locator('.sign-in').waitFor({ state: 'detached' })
     await page.locator('.tabs').waitFor()
     await page.waitForLoadState('networkidle')
-    await keepPicture(page, 'plain-http')
+    await saveScreenshot(page, 'plain-http')
     await page.goto('http://village.test/carry')
     await page.getByText('这个网址不是 https').waitFor()
     await page.goto('http://village.test/console')
@@ -84,13 +84,13 @@ describe('in the Chromium of today', () => {
   })
 
   test('a browser that cannot read the scripts is told which ones can', async () => {
-    const context = (await faces.open('/api/docs')).context()
+    const context = (await site.open('/api/docs')).context()
     await context.route('**/assets/*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'newer than this browser' }))
     // Each waits a while for its scripts before it says so: all at once.
     const pages = await Promise.all(
       ['/', '/console', '/screen', '/verify'].map(async (path) => {
         const page = await context.newPage()
-        await page.goto(`${faces.url}${path}`)
+        await page.goto(`${site.url}${path}`)
         await page.getByText(oldestNames.join('、')).first().waitFor()
         await page.getByRole('link', { name: '再试一次' }).waitFor()
         return page
@@ -98,8 +98,8 @@ describe('in the Chromium of today', () => {
     )
     const [page] = pages
     if (page === undefined) throw new Error('no page')
-    await keepPicture(page, 'too-old')
-    expect(await barriers(page)).toEqual([])
+    await saveScreenshot(page, 'too-old')
+    expect(await a11yViolations(page)).toEqual([])
   })
 
   /** Something of another shape than the page was promised: its people to sign in as; a browser that does not count the minutes. */
@@ -111,12 +111,12 @@ describe('in the Chromium of today', () => {
   test.each([...sizes, ['phone', '/verify'] as const])(
     'an error nobody expected shows a sentence and a way on: %s, %s',
     async (size, path) => {
-      const page = await faces.open('/api/docs', { size })
+      const page = await site.open('/api/docs', { size })
       await breakPage(page, path)
-      await page.goto(`${faces.url}${path}`)
+      await page.goto(`${site.url}${path}`)
       await page.getByRole('heading', { name: '这一页出了错' }).waitFor()
-      expect(await barriers(page)).toEqual([])
-      await keepPicture(page, `unexpected-${path.slice(1) || size}`)
+      expect(await a11yViolations(page)).toEqual([])
+      await saveScreenshot(page, `unexpected-${path.slice(1) || size}`)
       await page.getByRole('button', { name: '再试一次' }).click()
       // The people are themselves again; the browser is not.
       await page.getByRole('heading', { name: path === '/verify' ? '这一页出了错' : '登录' }).waitFor()

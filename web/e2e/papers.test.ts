@@ -3,14 +3,14 @@ import { readFile } from 'node:fs/promises'
 import exceljs from 'exceljs'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { barriers, type Faces, keepPicture, looked, openFaces, toPage } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, checkPage, createTestSite, toPage } from './testSite.ts'
 
-let faces: Faces
+let site: TestSite
 
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 /** Presses what gives a file. @returns its name and its first bytes */
 async function take(page: Page, press: () => Promise<void>): Promise<{ name: string; begins: string }> {
@@ -19,14 +19,14 @@ async function take(page: Page, press: () => Promise<void>): Promise<{ name: str
 }
 
 test('the secretary puts the address of the branch right, binds the year and takes ledger, minutes and archive from the console', async () => {
-  const page = await faces.openAs('李阿普', '/console', { size: 'console' })
+  const page = await site.openAs('李阿普', '/console', { size: 'console' })
   await toPage(page, '概况')
   const basics = page.getByRole('region', { name: '基本情况' })
   await basics.getByText('还没有登记：联系人').waitFor()
-  await keepPicture(page, 'console-particulars')
+  await saveScreenshot(page, 'console-particulars')
   await basics.getByRole('button', { name: '修改' }).click()
   await basics.getByLabel('通信地址').fill('隔界村文化路3号')
-  await keepPicture(page, 'console-particulars-form')
+  await saveScreenshot(page, 'console-particulars-form')
   await basics.getByRole('button', { name: '保存' }).click()
   await basics.getByText('隔界村文化路3号').waitFor()
   const exports = page.locator('.exports')
@@ -36,25 +36,25 @@ test('the secretary puts the address of the branch right, binds the year and tak
   await exports.getByRole('button', { name: '编制年度档案（PDF）' }).click()
   const bound = exports.locator('.yearbooks').getByRole('button', { name: /^\d{4}年度档案（PDF）$/ })
   await bound.waitFor({ timeout: 60_000 })
-  await keepPicture(page, 'console-papers')
-  expect(await barriers(page)).toEqual([])
+  await saveScreenshot(page, 'console-papers')
+  expect(await a11yViolations(page)).toEqual([])
   expect(await take(page, () => bound.click())).toMatchObject({ begins: '%PDF-' })
 })
 
 test('a member takes the notice from the phone, and opens and revokes a calendar', async () => {
-  const page = await faces.openAs('李阿普', '/meetings')
+  const page = await site.openAs('李阿普', '/meetings')
   await page.locator('a[href^="/meetings/"]:not([href$="/plan"])').first().click()
   const notice = await take(page, () => page.getByRole('button', { name: '会议通知' }).click())
   expect(notice).toMatchObject({ name: expect.stringMatching(/_会议通知\.pdf$/) as string, begins: '%PDF-' })
-  await keepPicture(page, 'mobile-papers')
+  await saveScreenshot(page, 'mobile-papers')
 
-  await page.goto(`${faces.url}/me/calendar`)
+  await page.goto(`${site.url}/me/calendar`)
   await page.getByRole('button', { name: '生成私有地址' }).click()
   const address = (await page.locator('.feed-address').innerText()).trim()
   const read = () => fetch(address)
   expect(await (await read()).text()).toMatch(/^BEGIN:VCALENDAR/)
-  expect(await barriers(page)).toEqual([])
-  await keepPicture(page, 'mobile-calendar')
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'mobile-calendar')
   await page.getByRole('button', { name: '停用 我的手机' }).click()
   await page.getByText('还没有订阅').waitFor()
   expect((await read()).status).toBe(404)
@@ -77,7 +77,7 @@ function setCell(book: exceljs.Workbook, row: number, head: string, value: strin
 }
 
 test('the province amends an item in Excel: what is unlawful is refused, and a second head agrees to the rest', async () => {
-  const page = await faces.openAs('杨立新', `/console/catalogue?q=${encodeURIComponent('高龄津贴')}`, { size: 'console' })
+  const page = await site.openAs('杨立新', `/console/catalogue?q=${encodeURIComponent('高龄津贴')}`, { size: 'console' })
   const book = await bookFrom(page, '导出 Excel')
   await page.getByRole('button', { name: '从 Excel 导入' }).click()
   setCell(book, 2, '承诺时限', '99个工作日')
@@ -86,20 +86,20 @@ test('the province amends an item in Excel: what is unlawful is refused, and a s
   setCell(book, 2, '承诺时限', '5个工作日')
   await handIn(page, book, '事项.xlsx')
   await page.getByLabel('依据文件').fill('云政务发〔2026〕12号')
-  await looked(page, 'catalogue-trial')
+  await checkPage(page, 'catalogue-trial')
   await page.getByRole('button', { name: /^提交/ }).click()
   await page.getByText(/已提交 1 项/).waitFor()
-  const other = await faces.openAs('和春梅', '/console', { size: 'console' })
+  const other = await site.openAs('和春梅', '/console', { size: 'console' })
   await other.getByRole('region', { name: '等您办的' }).getByRole('link', { name: '去办', exact: true }).first().click()
   await other.getByRole('button', { name: '同意并办理' }).click()
   await other.getByText('没有等您同意的事').waitFor()
-  await other.goto(`${faces.url}/console/catalogue?item=service.old-age-allowance`)
+  await other.goto(`${site.url}/console/catalogue?item=service.old-age-allowance`)
   await other.getByText(/云政务发〔2026〕12号/).waitFor()
   expect(await other.getByText(/承诺时限由/).innerText()).toContain('改为“5个工作日”')
 })
 
 test('a head fills the empty sheet with past cases, mends the row that comes back, finds the case and takes it back', async () => {
-  const page = await faces.openAs('马国栋', '/console/past', { size: 'console' })
+  const page = await site.openAs('马国栋', '/console/past', { size: 'console' })
   const importFile = async (filled: exceljs.Workbook, name: string) => {
     await handIn(page, filled, name)
     await page.getByRole('button', { name: '开始校验' }).waitFor()
@@ -116,7 +116,7 @@ test('a head fills the empty sheet with past cases, mends the row that comes bac
     ['JP-2', '高龄津贴', '盘<老二>', '', '2019-03-01', '2018-03-08', '不予批准', '金水河镇金水河村'],
   ])
   await importFile(book, '历年办件.xlsx')
-  await looked(page, 'past-cases')
+  await checkPage(page, 'past-cases')
   const toMend = await bookFrom(page, '下载失败行')
   expect(toMend.worksheets[0]?.getRow(2).values).toEqual(
     expect.arrayContaining(['盘<老二>', '不予批准', expect.stringContaining('早于收件日期')]),
@@ -124,11 +124,11 @@ test('a head fills the empty sheet with past cases, mends the row that comes bac
   setCell(toMend, 2, '办结日期*', '2019-03-08')
   await page.getByRole('button', { name: '上传新文件' }).click()
   await importFile(toMend, '改好的.xlsx')
-  await page.goto(`${faces.url}/console/cases?q=jp-2`)
+  await page.goto(`${site.url}/console/cases?q=jp-2`)
   await page.getByRole('row', { name: /盘<老二>/ }).click()
   await page.getByText('从表格导入，不是在本平台办理的').first().waitFor()
-  await looked(page, 'past-case')
-  await page.goto(`${faces.url}/console/past`)
+  await checkPage(page, 'past-case')
+  await page.goto(`${site.url}/console/past`)
   await page.getByRole('button', { name: '撤销导入' }).first().click()
   await page.getByRole('button', { name: '删除 1 件' }).click()
   await page.getByText('改好的.xlsx').first().waitFor({ state: 'detached' })

@@ -1,7 +1,7 @@
 /** Phones of a story that lasts for days. Each has a clock of its own, which may be wrong, and is in range or out of it. */
 import type { BrowserContext, Page } from 'playwright-core'
 import { expect } from 'vitest'
-import type { Faces } from './testSite.ts'
+import type { TestSite } from './testSite.ts'
 
 export const dayMilliseconds = 86_400_000
 
@@ -74,7 +74,7 @@ export class Phone {
   }
 
   /** A new phone, in range; its owner signs in with number and code. */
-  static async open({ browser, url }: Pick<Faces, 'browser' | 'url'>, of: PhoneOf): Promise<Phone> {
+  static async open({ browser, url }: Pick<TestSite, 'browser' | 'url'>, of: PhoneOf): Promise<Phone> {
     const context = await browser.newContext({
       viewport: { width: 360, height: 780 },
       locale: 'zh-CN',

@@ -1,27 +1,27 @@
 /** The county's organisation department approves the demo's post batch on the console. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type Faces, looked, openFaces } from './testSite.ts'
+import { type TestSite, checkPage, createTestSite } from './testSite.ts'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 }, 180_000)
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 test('an approver leaves out one row and grants the rest', { timeout: 300_000 }, async () => {
-  const page = await faces.openAs('杨志强', '/console/post-batches', { size: 'console' })
+  const page = await site.openAs('杨志强', '/console/post-batches', { size: 'console' })
   await page.getByRole('button', { name: '导入岗位' }).waitFor()
-  await looked(page, 'console-post-batches')
+  await checkPage(page, 'console-post-batches')
   await page.getByRole('button', { name: '审批', exact: true }).click()
   const rows = page.getByRole('grid', { name: '授岗名单' }).locator('tbody tr')
   await rows.first().getByRole('checkbox').check()
   const count = await rows.count()
-  await looked(page, 'console-post-batch')
+  await checkPage(page, 'console-post-batch')
 
   await page.getByRole('button', { name: '审批通过' }).click()
   await page.getByText(`本次审批 ${count - 1} 个岗位，排除 1 个`).waitFor()
   await page.getByRole('button', { name: '确认授予' }).click()
   await expect.poll(() => rows.filter({ hasText: '已授予' }).count()).toBe(count - 1)
   expect(await rows.first().textContent()).toContain('已排除')
-  await looked(page, 'console-post-batch-approved')
+  await checkPage(page, 'console-post-batch-approved')
 })

@@ -8,24 +8,24 @@ import pg from 'pg'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { demoId } from '#modules/directory/organisations'
-import { barriers, type Faces, keepPicture, openFaces, settled, toPage } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, settled, toPage } from './testSite.ts'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 }, 180_000)
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 const rows = (page: Page) => page.locator('.rows tbody tr')
 const record = (page: Page) => page.locator('.beside-record')
 
 /** So that whoever acts next has to prove once more who they are. */
 async function letProofsAge(): Promise<void> {
-  const owner = new pg.Client({ connectionString: faces.databaseUrl })
+  const owner = new pg.Client({ connectionString: site.databaseUrl })
   await owner.connect()
   await owner.query(`update platform.session set proven_at = proven_at - interval '1 hour'`)
   await owner.end()
-  faces.house.services.forget()
+  site.app.services.forget()
 }
 
 async function prove(page: Page): Promise<void> {
@@ -35,7 +35,7 @@ async function prove(page: Page): Promise<void> {
 }
 
 test('a post with reach is given by two people and ended by one, who sees first what it means', { timeout: 300_000 }, async () => {
-  const page = await faces.openAs('孙静', '/console', { size: 'console' })
+  const page = await site.openAs('孙静', '/console', { size: 'console' })
   await page.getByRole('region', { name: '等您办的' }).waitFor()
   await settled(page)
   expect(await page.getByRole('region', { name: '等您办的' }).locator('a[href="/console/me/agreements"]').count()).toBe(0)
@@ -45,43 +45,43 @@ test('a post with reach is given by two people and ended by one, who sees first 
   await page.locator('.ant-select-item-option-active', { hasText: '金水河镇党委' }).waitFor()
   await page.keyboard.press('Enter')
   await rows(page).filter({ hasText: '周丽萍' }).waitFor()
-  expect(await barriers(page)).toEqual([])
-  await keepPicture(page, 'console-posts')
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'console-posts')
 
   await letProofsAge()
   await page.getByRole('button', { name: '授予岗位' }).click()
   await record(page).getByLabel('姓名').fill('普秀英')
   await record(page).getByLabel('手机号').fill('19700000001')
   await record(page).getByLabel('岗位', { exact: true }).selectOption({ label: '党委管理员' })
-  await keepPicture(page, 'console-posts-grant')
-  expect(await barriers(page)).toEqual([])
+  await saveScreenshot(page, 'console-posts-grant')
+  expect(await a11yViolations(page)).toEqual([])
   await record(page).getByRole('button', { name: '授予岗位' }).click()
   await prove(page)
   await record(page).getByText('等另一个人（组织部管理员或安全管理员）同意后办理').waitFor()
-  await keepPicture(page, 'console-posts-waiting')
+  await saveScreenshot(page, 'console-posts-waiting')
   await record(page).getByRole('link', { name: '看办到哪一步' }).click()
   await page.getByText('等人同意').first().waitFor()
 
   // What waits for the second person is the first thing they see, with its button.
-  const second = await faces.openAs('杨志强', '/console', { size: 'console' })
+  const second = await site.openAs('杨志强', '/console', { size: 'console' })
   await second.getByRole('region', { name: '等您办的' }).locator('a[href="/console/me/agreements"]').click()
   await second.getByText(/请普秀英（197\*{4}0001[^）]*）担任/).waitFor()
-  await keepPicture(second, 'console-posts-agree')
+  await saveScreenshot(second, 'console-posts-agree')
   await second.getByRole('button', { name: '同意并办理' }).click()
   await second.getByText('没有等您同意的事').waitFor()
 
-  await page.goto(`${faces.url}/console/posts/people`)
+  await page.goto(`${site.url}/console/posts/people`)
   await page.getByLabel('手机号').fill('19700000001')
   await page.keyboard.press('Enter')
   await record(page).getByText('金水河镇党委').waitFor()
-  expect(await barriers(page)).toEqual([])
+  expect(await a11yViolations(page)).toEqual([])
   await record(page).getByRole('button', { name: '结束…' }).click()
   await record(page)
     .getByText(/结束后不能再：.*登记党员/)
     .waitFor()
   await expect.poll(() => rows(page).count()).toBe(1)
-  expect(await barriers(page)).toEqual([])
-  await keepPicture(page, 'console-posts-end')
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'console-posts-end')
   await record(page).getByRole('button', { name: '确认结束' }).click()
   await record(page).waitFor({ state: 'detached' })
   await page.getByRole('button', { name: '查找', exact: true }).click()
@@ -89,43 +89,43 @@ test('a post with reach is given by two people and ended by one, who sees first 
 })
 
 test('whoever looks after an organisation sees its posts on its page', { timeout: 300_000 }, async () => {
-  const page = await faces.openAs('李阿普', '/console', { size: 'console' })
+  const page = await site.openAs('李阿普', '/console', { size: 'console' })
   await toPage(page, '概况')
   const part = page.getByRole('region', { name: '岗位', exact: true })
   await part.getByRole('button', { name: '结束白云芬的支部记录人岗位' }).click()
   await part.getByText('白云芬不再担任').waitFor()
   expect(await part.getByRole('button', { name: /^结束(李阿普|.*的党员岗位)/ }).count()).toBe(0)
   await settled(page)
-  expect(await barriers(page)).toEqual([])
+  expect(await a11yViolations(page)).toEqual([])
   await part.scrollIntoViewIfNeeded()
-  await keepPicture(page, 'console-organisation-posts')
+  await saveScreenshot(page, 'console-organisation-posts')
   await part.getByRole('button', { name: '确认结束' }).click()
   await part.getByText('白云芬').first().waitFor()
   await expect.poll(() => part.getByRole('cell', { name: '支部记录人' }).count()).toBe(0)
 })
 
 test('the page in the dark and in a narrow window', { timeout: 300_000 }, async () => {
-  const dark = await faces.openAs('孙静', '/console/posts', { size: 'console', theme: 'dark' })
+  const dark = await site.openAs('孙静', '/console/posts', { size: 'console', theme: 'dark' })
   await rows(dark).filter({ hasText: '吴凯' }).click()
   await record(dark).getByRole('button', { name: '结束…' }).click()
-  expect(await barriers(dark)).toEqual([])
-  await keepPicture(dark, 'console-posts-dark')
-  const narrow = await faces.openAs('孙静', '/console/posts/people', { size: 'console' })
+  expect(await a11yViolations(dark)).toEqual([])
+  await saveScreenshot(dark, 'console-posts-dark')
+  const narrow = await site.openAs('孙静', '/console/posts/people', { size: 'console' })
   await narrow.setViewportSize({ width: 900, height: 800 })
   await narrow.getByLabel('手机号').fill('19900000001')
   await narrow.keyboard.press('Enter')
   await rows(narrow).first().waitFor()
   await rows(narrow).first().click()
   await record(narrow).waitFor()
-  await keepPicture(narrow, 'console-posts-narrow')
+  await saveScreenshot(narrow, 'console-posts-narrow')
 })
 
 // Was: nobody could be moved; the branch went on naming who had left; the elected secretary had no post, was told nothing, and nobody was asked for it.
 test('the secretary goes to another branch, and the next one has the office with three touches', { timeout: 300_000 }, async () => {
   const branch = demoId('branch', '隔界村')
-  const phone = await faces.openAs('盘文亮', '/', { size: 'phone' })
+  const phone = await site.openAs('盘文亮', '/', { size: 'phone' })
   await phone.getByText('隔界村党支部').first().waitFor()
-  const town = await faces.openAs('周丽萍', `/console/o/${branch}/members?q=李阿普`, { size: 'console' })
+  const town = await site.openAs('周丽萍', `/console/o/${branch}/members?q=李阿普`, { size: 'console' })
   await rows(town).filter({ hasText: '李阿普' }).click()
   await record(town).getByRole('button', { name: '转接组织关系' }).click()
   await record(town).getByText('李阿普是隔界村党支部的书记').waitFor()
@@ -133,14 +133,14 @@ test('the secretary goes to another branch, and the next one has the office with
   await town.locator('.ant-select-item-option-active', { hasText: '普角村第一党支部' }).waitFor()
   await town.keyboard.press('Enter')
   await settled(town)
-  expect(await barriers(town)).toEqual([])
-  await keepPicture(town, 'console-transfer')
+  expect(await a11yViolations(town)).toEqual([])
+  await saveScreenshot(town, 'console-transfer')
   await record(town).getByRole('button', { name: '转接', exact: true }).click()
   await record(town).locator('.quiet', { hasText: '普角村第一党支部' }).waitFor()
 
-  await town.goto(`${faces.url}/console/o/${branch}`)
+  await town.goto(`${site.url}/console/o/${branch}`)
   await town.getByText('现在没有书记').waitFor()
-  await town.goto(`${faces.url}/console/o/${branch}/changes?new=TERM`)
+  await town.goto(`${site.url}/console/o/${branch}/changes?new=TERM`)
   await record(town).getByLabel('文号').fill('金水河党发〔2026〕33号')
   await record(town).getByRole('button', { name: '添一个班子成员' }).click()
   const seat = record(town).locator('.seat-line').last()
@@ -151,14 +151,14 @@ test('the secretary goes to another branch, and the next one has the office with
   await record(town).getByRole('button', { name: '生效…' }).click()
   await record(town).getByRole('button', { name: '确认生效' }).click()
   await rows(town).filter({ hasText: '33号' }).waitFor()
-  await town.goto(`${faces.url}/console/o/${branch}`)
+  await town.goto(`${site.url}/console/o/${branch}`)
   await town.getByText('盘文亮已登记为书记，正在等安全管理员').scrollIntoViewIfNeeded()
-  expect(await barriers(town)).toEqual([])
-  await keepPicture(town, 'console-secretary-asked')
+  expect(await a11yViolations(town)).toEqual([])
+  await saveScreenshot(town, 'console-secretary-asked')
 
-  const guard = await faces.openAs('孙静', '/console/me/agreements', { size: 'console' })
+  const guard = await site.openAs('孙静', '/console/me/agreements', { size: 'console' })
   await guard.getByText(/^授予盘文亮（199\*{4}0004）隔界村党支部的支部书记岗位/).waitFor()
-  await keepPicture(guard, 'console-secretary-agree')
+  await saveScreenshot(guard, 'console-secretary-agree')
   await guard.getByRole('button', { name: '同意并办理' }).click()
   await guard.getByText('没有等您同意的事').waitFor()
 
@@ -168,6 +168,6 @@ test('the secretary goes to another branch, and the next one has the office with
   await phone.getByRole('link', { name: '今天', exact: true }).click()
   await phone.getByText('您担任隔界村党支部的支部书记').first().waitFor()
   expect(await phone.locator('.post-line option:checked').textContent()).toContain('书记')
-  expect(await barriers(phone)).toEqual([])
-  await keepPicture(phone, 'mobile-new-secretary')
+  expect(await a11yViolations(phone)).toEqual([])
+  await saveScreenshot(phone, 'mobile-new-secretary')
 })

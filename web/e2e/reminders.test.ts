@@ -5,13 +5,13 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { barriers, type Faces, keepPicture, openFaces, settled } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, settled } from './testSite.ts'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces({ offline: true })
+  site = await createTestSite({ offline: true })
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 /** What can be pressed and is smaller than a finger that is not sure; a switch counts with its label. */
 const tooSmall = (page: Page) =>
@@ -25,13 +25,13 @@ const tooSmall = (page: Page) =>
   })
 
 async function go(page: Page, path: string): Promise<void> {
-  await page.goto(`${faces.url}${path}`)
+  await page.goto(`${site.url}${path}`)
   await page.locator('.page main').waitFor()
   await settled(page)
 }
 
 test('a secretary of 65 is told, reads large or listens, and finds whom to ring', async () => {
-  const page = await faces.openAs('李阿普', '/')
+  const page = await site.openAs('李阿普', '/')
   await page.locator('.tabs').waitFor()
   await page.evaluate(() => localStorage.setItem('yigongli.elder', 'yes'))
   await page.setViewportSize({ width: 320, height: 720 })
@@ -53,12 +53,12 @@ test('a secretary of 65 is told, reads large or listens, and finds whom to ring'
   const spoken = await page.evaluate(() => (window as unknown as { spoken: string[] }).spoken.join(' '))
   expect(spoken).toContain('要紧的')
   expect(spoken).toContain(urgent)
-  await keepPicture(page, 'reminders-home-elder-320')
+  await saveScreenshot(page, 'reminders-home-elder-320')
   await go(page, '/notices/ring')
   await page.getByRole('button', { name: '看号码' }).first().click()
   expect(await page.locator('a[href^="tel:"]').first().textContent()).toMatch(/^\d{11}$/)
-  expect(await barriers(page)).toEqual([])
-  await keepPicture(page, 'reminders-ring-elder-320')
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'reminders-ring-elder-320')
 
   // Pushed as the browser's push service would: the worker shows that there is something, and no more. A browser without a desktop shows
   // no notifications, so what it is asked to show is written down.
@@ -86,7 +86,7 @@ test('a secretary of 65 is told, reads large or listens, and finds whom to ring'
     href: '/notices',
   }
   const data = JSON.stringify(pushed)
-  await session.send('ServiceWorker.deliverPushMessage', { origin: faces.url, registrationId: await found, data })
+  await session.send('ServiceWorker.deliverPushMessage', { origin: site.url, registrationId: await found, data })
   await expect
     .poll(() => worker?.evaluate(() => (globalThis as unknown as { shown: unknown[] }).shown))
     .toEqual([{ title: '消息提醒', body: '有新的提醒，打开看看。', href: '/notices' }])

@@ -7,20 +7,20 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { barriers, type Faces, keepPicture, openFaces, settled, toPage } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, settled, toPage } from './testSite.ts'
 
 const secretary = '李阿普'
 const recorder = '白云芬'
 const patrolling = '盘文亮'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 async function go(page: Page, path: string): Promise<void> {
-  await page.goto(`${faces.url}${path}`)
+  await page.goto(`${site.url}${path}`)
   await page.locator('main').first().waitFor()
   await settled(page)
 }
@@ -34,30 +34,30 @@ async function vote(page: Page): Promise<void> {
   await go(page, '/reviews/ballot')
   for (const choice of await page.getByRole('radio', { name: '合格', exact: true }).all()) await choice.check({ force: true })
   await page.getByRole('button', { name: '投进票箱' }).click()
-  await keepPicture(page, 'reviews-ballot-sure')
+  await saveScreenshot(page, 'reviews-ballot-sure')
   await page.getByRole('dialog').getByRole('button', { name: '投进票箱' }).click()
   await page.getByText('已投，谁也查不出是哪张').waitFor()
 }
 
 /** The box is gone, as after a power cut. */
 async function loseBox(): Promise<void> {
-  const memory = faces.house.services.memoryDir
+  const memory = site.app.services.memoryDir
   for (const name of await readdir(memory, { recursive: true }))
     if (/^yigongli-[\w-]+\/.{36}-\d{4}$/.test(name)) await rm(join(memory, name))
 }
 
 test('a member promises something, says how it goes and closes it, each with one press and one page', async () => {
-  const page = await faces.openAs(patrolling, '/')
+  const page = await site.openAs(patrolling, '/')
   await go(page, '/reviews')
-  await keepPicture(page, 'promises-mine')
+  await saveScreenshot(page, 'promises-mine')
   await page.getByRole('link', { name: '写一条承诺' }).click()
   await page.getByLabel('承诺办一件什么实事？').fill('给三户老人挑水')
-  expect(await barriers(page)).toEqual([])
-  await keepPicture(page, 'promises-write')
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'promises-write')
   await page.getByRole('button', { name: '提交' }).click()
   await page.getByRole('heading', { name: '正在办' }).waitFor()
-  expect(await barriers(page)).toEqual([])
-  await keepPicture(page, 'promises-one')
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'promises-one')
   for (const [act, question, said] of [
     ['写进展', '现在怎么样了？', '两户天天去'],
     ['结束承诺', '用一句话说说结果', '三户都挑到了'],
@@ -68,37 +68,37 @@ test('a member promises something, says how it goes and closes it, each with one
     await page.getByRole('button', { name: '提交' }).click()
     await page.getByText(said).first().waitFor()
   }
-  await keepPicture(page, 'promises-closed')
-  const keeper = await faces.openAs(recorder, '/')
+  await saveScreenshot(page, 'promises-closed')
+  const keeper = await site.openAs(recorder, '/')
   await go(keeper, '/reviews/promises')
   await keeper.getByText('给三户老人挑水').waitFor()
-  await keepPicture(keeper, 'promises-branch')
+  await saveScreenshot(keeper, 'promises-branch')
 })
 
 test('a branch reviews its members', { timeout: 240_000 }, async () => {
   const [chief, keeper, member] = [
-    await faces.openAs(secretary, '/'),
-    await faces.openAs(recorder, '/'),
-    await faces.openAs(patrolling, '/', { theme: 'dark' }),
+    await site.openAs(secretary, '/'),
+    await site.openAs(recorder, '/'),
+    await site.openAs(patrolling, '/', { theme: 'dark' }),
   ]
 
   // Before: the member sees last year's letter, what is promised and what is to come; nothing is asked yet.
   await go(member, '/reviews')
   await member.getByText('支部开始评议后可以投').waitFor()
-  expect(await barriers(member)).toEqual([])
-  await keepPicture(member, 'reviews-mine-dark')
+  expect(await a11yViolations(member)).toEqual([])
+  await saveScreenshot(member, 'reviews-mine-dark')
   await member
     .getByRole('link', { name: /反馈意见书/ })
     .first()
     .click()
   await member.getByText('不是对党籍的处理').waitFor()
-  expect(await barriers(member)).toEqual([])
-  await keepPicture(member, 'reviews-letter-dark')
+  expect(await a11yViolations(member)).toEqual([])
+  await saveScreenshot(member, 'reviews-letter-dark')
 
   // The secretary opens the ratings on the phone.
   await go(chief, '/reviews/branch')
-  expect(await barriers(chief)).toEqual([])
-  await keepPicture(chief, 'reviews-branch')
+  expect(await a11yViolations(chief)).toEqual([])
+  await saveScreenshot(chief, 'reviews-branch')
   // On a slow line a tick shows before its answer is there; the next step waits for that.
   await chief.route('**/preparation', async (route) => {
     const response = await route.fetch()
@@ -114,8 +114,8 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   // 今天 asks the member to write about himself and to vote. What is half written is still there when he comes back to it.
   await go(member, '/')
   await member.getByRole('link', { name: '去投票' }).waitFor()
-  expect(await barriers(member)).toEqual([])
-  await keepPicture(member, 'reviews-turns-dark')
+  expect(await a11yViolations(member)).toEqual([])
+  await saveScreenshot(member, 'reviews-turns-dark')
   await member.getByRole('link', { name: '写自评' }).click()
   await member.getByLabel('一年来做得怎样').fill('护边没有缺过班')
   await member.getByRole('link', { name: '返回' }).click()
@@ -123,12 +123,12 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await member.getByRole('link', { name: '写自评' }).click()
   await expect.poll(() => member.getByLabel('一年来做得怎样').inputValue()).toBe('护边没有缺过班')
   await member.getByLabel('一年来做得怎样').fill('护边没有缺过班，不足是学习不够系统。')
-  expect(await barriers(member)).toEqual([])
+  expect(await a11yViolations(member)).toEqual([])
   await member.getByRole('button', { name: '封存送出' }).click()
   await member.getByText('已写，封存').waitFor()
   await go(keeper, '/reviews/ballot')
-  expect(await barriers(keeper)).toEqual([])
-  await keepPicture(keeper, 'reviews-ballot')
+  expect(await a11yViolations(keeper)).toEqual([])
+  await saveScreenshot(keeper, 'reviews-ballot')
   for (const page of [member, keeper, chief]) await vote(page)
   await go(member, '/')
   for (const name of ['写自评', '去投票']) expect(await member.getByRole('link', { name }).count(), name).toBe(0)
@@ -146,7 +146,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await go(chief, '/reviews/branch')
   await chief.getByText('已领票 3 · 箱中 2').waitFor()
   await chief.getByText('有 1 张票还没进票箱').waitFor()
-  await keepPicture(chief, 'reviews-branch-missing')
+  await saveScreenshot(chief, 'reviews-branch-missing')
   await go(member, '/')
 
   // The pages of the branch, large, at 320 px.
@@ -154,29 +154,29 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await keeper.setViewportSize({ width: 320, height: 780 })
   for (const path of ['/reviews', '/reviews/branch', '/reviews/branch/talks', '/reviews/rectifications', '/reviews/promises']) {
     await go(keeper, path)
-    expect(await barriers(keeper), path).toEqual([])
+    expect(await a11yViolations(keeper), path).toEqual([])
     expect(await tooWide(keeper), path).toBeLessThanOrEqual(0)
-    await keepPicture(keeper, `reviews-elder${path.replaceAll('/', '-')}`)
+    await saveScreenshot(keeper, `reviews-elder${path.replaceAll('/', '-')}`)
   }
 
   // On the console the recorder enters the votes on paper with the keyboard alone, and the secretary counts.
-  const desk = await faces.openAs(recorder, '/console', { size: 'console' })
+  const desk = await site.openAs(recorder, '/console', { size: 'console' })
   await toPage(desk, '民主评议')
   await settled(desk)
   await desk.getByText('已领票 3 · 箱中 3').waitFor()
-  expect(await barriers(desk)).toEqual([])
-  await keepPicture(desk, 'reviews-console')
+  expect(await a11yViolations(desk)).toEqual([])
+  await saveScreenshot(desk, 'reviews-console')
   await desk.getByRole('button', { name: '互评纸质票' }).click()
   await desk.getByLabel('参加测评的群众人数').fill('9')
   await desk.keyboard.press('Tab')
   await desk.keyboard.type('2')
   await desk.keyboard.press('Tab')
   await desk.keyboard.type('4')
-  expect(await barriers(desk)).toEqual([])
-  await keepPicture(desk, 'reviews-console-tallies')
+  expect(await a11yViolations(desk)).toEqual([])
+  await saveScreenshot(desk, 'reviews-console-tallies')
   await desk.keyboard.press('Enter')
   await desk.getByText('2 · 4 · 0 · 0').waitFor()
-  const office = await faces.openAs(secretary, '/console', { size: 'console' })
+  const office = await site.openAs(secretary, '/console', { size: 'console' })
   await toPage(office, '民主评议')
   await office.getByText('白云芬的纸质票还没有录入').waitFor()
   await office.getByRole('button', { name: '截止并计票' }).click()
@@ -184,10 +184,10 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await office.getByRole('button', { name: '截止并计票' }).click()
   // Three ballots would tell who wrote what.
   await office.getByText(/不足5张/).waitFor()
-  await keepPicture(office, 'reviews-console-too-few')
+  await saveScreenshot(office, 'reviews-console-too-few')
   await office.getByRole('button', { name: '作废手机票，改用纸质票' }).click()
   await office.getByText('不能恢复').waitFor()
-  expect(await barriers(office)).toEqual([])
+  expect(await a11yViolations(office)).toEqual([])
   await office.getByRole('button', { name: '作废', exact: true }).click()
   await office.getByText(/“优秀”一般不超过三分之一/).waitFor()
   await goesOn(office)
@@ -197,13 +197,13 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await member.getByText('手机票已全部作废').waitFor()
   await go(member, '/')
   await member.getByText('手机票作废了，请改投纸质票').waitFor()
-  await keepPicture(member, 'reviews-turns-paper-dark')
+  await saveScreenshot(member, 'reviews-turns-paper-dark')
   await member.getByRole('button', { name: '我已投纸质票' }).click()
   await member.getByText('手机票作废了，请改投纸质票').waitFor({ state: 'detached' })
   await goesOn(member)
   await go(chief, '/')
   await chief.getByRole('link', { name: '写意见' }).waitFor()
-  await keepPicture(chief, 'reviews-turns-secretary')
+  await saveScreenshot(chief, 'reviews-turns-secretary')
 
   // One opinion, on the same page; the paper opens with a purpose.
   await office.getByRole('grid', { name: '参加评议的党员' }).locator('tbody tr', { hasText: patrolling }).click()
@@ -211,8 +211,8 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await office.getByText('护边没有缺过班').waitFor()
   await office.getByRole('combobox', { name: '等次' }).selectOption({ label: '优秀' })
   await office.getByLabel('组织意见', { exact: true }).fill('护边固边走在前。')
-  expect(await barriers(office)).toEqual([])
-  await keepPicture(office, 'reviews-console-opinion')
+  expect(await a11yViolations(office)).toEqual([])
+  await saveScreenshot(office, 'reviews-console-opinion')
   await office.getByRole('button', { name: '存下', exact: true }).click()
   await office.getByText('已写，封存').waitFor()
 
@@ -222,15 +222,15 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await office.getByRole('grid', { name: '参加评议的党员' }).locator('tbody tr', { hasText: patrolling }).click()
   await office.getByRole('button', { name: '打印反馈意见书' }).click()
   await office.getByRole('heading', { name: '民主评议党员反馈意见书' }).waitFor()
-  expect(await barriers(office)).toEqual([])
+  expect(await a11yViolations(office)).toEqual([])
   await office.emulateMedia({ media: 'print' })
-  await keepPicture(office, 'reviews-print-letter')
+  await saveScreenshot(office, 'reviews-print-letter')
   await office.emulateMedia({ media: 'screen' })
   await office.getByRole('button', { name: '回到评议' }).click()
   await office.getByRole('region', { name: '整改事项' }).getByRole('button', { name: '打印' }).click()
   await office.getByText('上寨饮水管').waitFor()
   await office.emulateMedia({ media: 'print' })
-  await keepPicture(office, 'reviews-print-list')
+  await saveScreenshot(office, 'reviews-print-list')
 
   // The member sees that his papers were opened, by whom and for what.
   await go(member, '/me/looked-at')

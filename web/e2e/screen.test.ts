@@ -13,20 +13,20 @@ import { type Node, transact } from '#platform'
 import { registerMembers } from '../../server/test/membership.ts'
 import { Person, signInAs } from '../../server/test/person.ts'
 import { report } from '../../server/test/reporting.ts'
-import { barriers, type Faces, keepPicture, openFaces } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 
 const viewer = '王海燕'
 
 // A story walks through many pages; on a busy machine each takes seconds.
 vi.setConfig({ testTimeout: 240_000 })
 
-let faces: Faces
+let site: TestSite
 let desk: Page | undefined
 const open: Page[] = []
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 afterEach(async () => {
   await desk?.context().setOffline(false)
   for (const page of open.splice(0)) await page.close()
@@ -34,14 +34,14 @@ afterEach(async () => {
 
 /** A screen where the viewer has signed in; one device for all tests, since nobody may sign in without end. */
 async function openScreen(theme: 'light' | 'dark' = 'dark', path = '/screen'): Promise<Page> {
-  desk ??= await faces.openAs(viewer, '/screen', { size: 'screen', theme: 'dark' })
+  desk ??= await site.openAs(viewer, '/screen', { size: 'screen', theme: 'dark' })
   await desk.evaluate((to) => {
     localStorage.removeItem('yigongli.language')
     if (to === 'light') localStorage.setItem('yigongli.theme', to)
     else localStorage.removeItem('yigongli.theme')
   }, theme)
   const page = await desk.context().newPage()
-  await page.goto(`${faces.url}${path}`)
+  await page.goto(`${site.url}${path}`)
   open.push(page)
   return page
 }
@@ -71,7 +71,7 @@ async function steerTo(page: Page, link: string): Promise<void> {
 }
 
 /** Somebody who may read the records of the whole province. */
-const department = async () => signInAs(faces.house, { role: 'ORG_DEPARTMENT', node: await nodeOf(demoId('committee', '530000000000')) })
+const department = async () => signInAs(site.app, { role: 'ORG_DEPARTMENT', node: await nodeOf(demoId('committee', '530000000000')) })
 
 /** The branch of the first story and those who work there. */
 async function borderVillage(): Promise<{ branch: Node; recorder: Person; secretary: Person }> {
@@ -79,8 +79,8 @@ async function borderVillage(): Promise<{ branch: Node; recorder: Person; secret
   const branch = await nodeOf(items[0]?.id ?? '')
   return {
     branch,
-    recorder: await signInAs(faces.house, { role: 'RECORDER', node: branch }),
-    secretary: await signInAs(faces.house, { role: 'BRANCH_SECRETARY', node: branch }),
+    recorder: await signInAs(site.app, { role: 'RECORDER', node: branch }),
+    secretary: await signInAs(site.app, { role: 'BRANCH_SECRETARY', node: branch }),
   }
 }
 
@@ -96,7 +96,7 @@ async function someoneAway(organisationId: string, gatheringIds: readonly string
 }
 
 async function nodeOf(id: string): Promise<Node> {
-  const node = await transact(faces.house.jobsPool, (ctx) => findNode(ctx, id), { reads: true })
+  const node = await transact(site.app.jobsPool, (ctx) => findNode(ctx, id), { reads: true })
   if (node === undefined) throw new Error(`no organisation ${id}`)
   return node
 }
@@ -134,8 +134,8 @@ describe('the way down', () => {
     const page = await openScreen()
     await page.locator('.tiles-map [data-area]').nth(15).waitFor()
     expect(await page.locator('.tiles-map > [data-area]').count(), 'sixteen prefectures where they lie').toBe(16)
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'screen-province-dark')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'screen-province-dark')
 
     const left: string[] = []
     const down = async (link: string, to: string) => {
@@ -145,18 +145,18 @@ describe('the way down', () => {
       await atHeading(page, to)
     }
     await down('[data-area^="5325"]', '红河')
-    await keepPicture(page, 'screen-prefecture-dark')
+    await saveScreenshot(page, 'screen-prefecture-dark')
     await down('[data-area^="532530"]', '金平')
     await down('[data-area^="532530102"]', '金水河')
     const village = await page.locator('.tile', { hasText: '金水河村' }).getAttribute('data-way')
     await down(`[data-way="${village}"]`, '金水河村')
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'screen-village-dark')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'screen-village-dark')
     const branch = await page.locator('tr', { hasText: '隔界村党支部' }).locator('a').getAttribute('data-way')
     await down(`[data-way="${branch}"]`, '隔界村党支部')
     await page.locator('.duties li').first().waitFor()
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'screen-branch-dark')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'screen-branch-dark')
     const [, organisationId = ''] = /o\/([^/]+)/.exec(page.url()) ?? []
     const archived = await page.locator('tr', { hasText: '已归档' }).locator('a').all()
     const { gatheringId: held, away } = await someoneAway(
@@ -166,8 +166,8 @@ describe('the way down', () => {
     await steerTo(page, `[data-way="${held}"]`)
     await page.keyboard.press('Enter')
     await page.getByTestId('record').waitFor()
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'screen-record-dark')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'screen-record-dark')
 
     const shown = (await page.getByTestId('record').textContent()) ?? ''
     expect(
@@ -190,7 +190,7 @@ describe('the way down', () => {
   test('every figure opens into definition, arithmetic, scope, source, freshness and rows', async () => {
     const page = await openScreen('light')
     await page.getByTestId('counter-duties').waitFor()
-    await keepPicture(page, 'screen-province-light')
+    await saveScreenshot(page, 'screen-province-light')
     const figures = [
       'counter-duties',
       'counter-gatherings',
@@ -213,14 +213,14 @@ describe('the way down', () => {
     await page.getByTestId('counter-duties').click()
     await page.locator('.chart svg').waitFor()
     await page.locator('.duties li').first().waitFor()
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'screen-duties-open-light')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'screen-duties-open-light')
     await page.getByRole('button', { name: '深色' }).click()
     await page.getByTestId('counter-gatherings').click()
     await page.locator('.kinds').waitFor()
     await page.locator('.chart svg').waitFor()
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'screen-gatherings-open-dark')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'screen-gatherings-open-dark')
   })
 
   test('organisations stand in the order of their areas, whatever their numbers', async () => {
@@ -248,16 +248,16 @@ describe('治理和服务', () => {
     await page.keyboard.press('Enter')
     const inHand = page.getByRole('button', { name: /^随手拍 在办/ })
     const before = Number(await inHand.textContent())
-    await report(new Person(faces.house.app))
+    await report(new Person(site.app.http))
     await expect.poll(async () => Number(await inHand.textContent())).toBe(before + 1)
-    await keepPicture(page, 'screen-governance-dark')
+    await saveScreenshot(page, 'screen-governance-dark')
     await steerTo(page, '[data-area^="5325"]')
     await page.keyboard.press('Enter')
     await atHeading(page, '红河')
     await page.getByRole('button', { name: /^培训 在办/ }).press('Enter')
     await page.locator('.records tbody tr').first().waitFor()
     expect(await page.locator('.records tbody tr').count()).toBe(Number(await page.locator('.opening h2 b').textContent()))
-    expect(await barriers(page)).toEqual([])
+    expect(await a11yViolations(page)).toEqual([])
     await page.keyboard.press('Escape')
     expect(await page.evaluate(() => document.activeElement?.getAttribute('aria-label'))).toMatch(/^培训 在办/)
     await page.keyboard.press('Escape')
@@ -265,12 +265,12 @@ describe('治理和服务', () => {
   })
 
   test('the head of a county comes to it at once, and finds the same figure on 今天', async () => {
-    const page = await faces.openAs('段永平', '/screen', { size: 'screen', theme: 'dark' })
+    const page = await site.openAs('段永平', '/screen', { size: 'screen', theme: 'dark' })
     open.push(page)
     const inHand = await page.getByRole('button', { name: /^指挥和值班 在办/ }).textContent()
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'screen-county-head-dark')
-    await page.goto(`${faces.url}/console`)
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'screen-county-head-dark')
+    await page.goto(`${site.url}/console`)
     await page
       .locator('.today-figures li', { hasText: '指挥和值班' })
       .getByRole('link', { name: `在办 ${inHand}` })
@@ -308,7 +308,7 @@ describe('what just happened', () => {
     await page.locator('.tile.moved[data-area^="5325"]').waitFor()
     const line = page.locator('.just li').first()
     expect(await line.textContent()).toContain(title)
-    await keepPicture(page, 'screen-just-happened-dark')
+    await saveScreenshot(page, 'screen-just-happened-dark')
     await line.locator('a').click()
     await page.getByTestId('record').waitFor()
     expect(await heading(page)).toBe(title)
@@ -330,7 +330,7 @@ describe('what just happened', () => {
     await happen(60)
     const first = await weigh(devtools)
     for (let round = 0; round < 3; round += 1) {
-      faces.house.app.server.closeAllConnections()
+      site.app.http.server.closeAllConnections()
       await happen(100)
     }
     const last = await weigh(devtools)
@@ -353,10 +353,10 @@ async function weigh(devtools: CDPSession): Promise<{ megabytes: number; nodes: 
 
 describe('when there is nothing to show', () => {
   test('a post without overview is told which posts have one', async () => {
-    const page = await faces.openAs('孙静', '/screen', { size: 'screen', theme: 'dark' })
+    const page = await site.openAs('孙静', '/screen', { size: 'screen', theme: 'dark' })
     await page.locator('[data-state="no-post"]').waitFor()
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'screen-no-post-dark')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'screen-no-post-dark')
     await page.getByRole('button', { name: '退出' }).click()
     await page.getByRole('heading', { name: '登录' }).waitFor()
   })
@@ -364,11 +364,11 @@ describe('when there is nothing to show', () => {
   test('an organisation that is not there: a sentence, and the way to the start', async () => {
     const page = await openScreen('dark', `/screen/o/${crypto.randomUUID()}`)
     await page.locator('[data-state="error"]').waitFor()
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'screen-error-dark')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'screen-error-dark')
     await page.keyboard.press('Escape')
     await page.locator('.tiles-map').waitFor()
-    await page.goto(`${faces.url}/screen/no/such/page`)
+    await page.goto(`${site.url}/screen/no/such/page`)
     await page.locator('.tiles-map').waitFor()
   })
 
@@ -382,8 +382,8 @@ describe('when there is nothing to show', () => {
       await page.locator('.stage [data-way], [data-state="empty"]').first().waitFor()
     }
     await page.locator('[data-state="empty"]').waitFor()
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'screen-empty-dark')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'screen-empty-dark')
   })
 
   test('while it is being read, and when the network goes and comes back', async () => {
@@ -396,18 +396,18 @@ describe('when there is nothing to show', () => {
     })
     await page.getByRole('button', { name: '上一个月' }).click()
     await page.locator('[data-state="loading"] .bars').waitFor()
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'screen-loading-dark')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'screen-loading-dark')
     await page.getByTestId('counter-duties').waitFor()
     slow = false
 
     await page.context().setOffline(true)
     await page.locator('.head-fresh.late', { hasText: '连接中断' }).waitFor({ timeout: 30_000 })
-    await keepPicture(page, 'screen-stale-dark')
+    await saveScreenshot(page, 'screen-stale-dark')
     await page.getByRole('button', { name: '上一个月' }).click()
     await page.locator('[data-state="offline"]').waitFor({ timeout: 15_000 })
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'screen-offline-dark')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'screen-offline-dark')
     await page.context().setOffline(false)
     await page.getByTestId('counter-duties').waitFor()
     await page.locator('.head-fresh:not(.late)').waitFor()
@@ -429,7 +429,7 @@ describe('on every wall', () => {
           Math.max(document.documentElement.scrollWidth - innerWidth, document.documentElement.scrollHeight - innerHeight),
         )
       await expect.poll(over, { message: `${name}: pixels over the edge`, timeout: 10_000 }).toBeLessThanOrEqual(0)
-      if (name !== '4k') await keepPicture(page, `screen-${name}-dark`)
+      if (name !== '4k') await saveScreenshot(page, `screen-${name}-dark`)
     }
   })
 
@@ -444,15 +444,15 @@ describe('on every wall', () => {
         await page.locator(part).waitFor({ state: 'visible' })
     }
     await page.setViewportSize({ width: 960, height: 540 })
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'screen-zoom-dark')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'screen-zoom-dark')
   })
 
   test('in English', async () => {
     const page = await openScreen('light')
     await page.getByRole('button', { name: 'English' }).click()
     await page.getByText('Duties met').first().waitFor()
-    expect(await barriers(page)).toEqual([])
-    await keepPicture(page, 'screen-english-light')
+    expect(await a11yViolations(page)).toEqual([])
+    await saveScreenshot(page, 'screen-english-light')
   })
 })

@@ -1,27 +1,27 @@
 /** Signing in, on all three faces: by code, by one tap in the demo, and what is said when it goes wrong. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { barriers, type Faces, keepPicture, openFaces } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces()
+  site = await createTestSite()
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 test.each([
   ['phone', '/', 'light'],
   ['console', '/console', 'light'],
   ['screen', '/screen', 'dark'],
 ] as const)('the sign-in page of the %s has no barrier', async (size, path, theme) => {
-  const page = await faces.open(path, { size, theme })
+  const page = await site.open(path, { size, theme })
   await page.getByRole('heading', { name: '登录' }).waitFor()
   await page.locator('.sign-in-demo button').first().waitFor()
-  expect(await barriers(page)).toEqual([])
-  await keepPicture(page, `sign-in-${size}-${theme}`)
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, `sign-in-${size}-${theme}`)
 })
 
 test('a number that is none is refused at its field', async () => {
-  const page = await faces.open('/')
+  const page = await site.open('/')
   await page.getByLabel('手机号').fill('123')
   await page.getByRole('button', { name: '获取验证码' }).click()
   expect(await page.getByRole('alert').textContent()).toContain('11 位手机号')
@@ -29,7 +29,7 @@ test('a number that is none is refused at its field', async () => {
 
 // Was: the refusal of the password still stood under the fresh code, before anything was tried.
 test('who forgot the password is told what to do, and begins anew with a code', async () => {
-  const page = await faces.open('/')
+  const page = await site.open('/')
   await page.getByLabel('手机号').fill('19900000001')
   await page.getByRole('button', { name: '用密码登录' }).click()
   await page.getByText('忘了密码').waitFor()
@@ -43,7 +43,7 @@ test('who forgot the password is told what to do, and begins anew with a code', 
 })
 
 test('without a network the page says what is safe', async () => {
-  const page = await faces.open('/')
+  const page = await site.open('/')
   await page.getByLabel('手机号').fill('19900000001')
   await page.context().setOffline(true)
   await page.getByRole('button', { name: '获取验证码' }).click()

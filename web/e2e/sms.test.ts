@@ -1,23 +1,23 @@
 /** 短信设置 and 激活码 on the demo: from the settings to the log, and from a printed slip to a signed-in phone. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { sql, transact } from '#platform'
-import { type Faces, inBothThemes, openFaces } from './testSite.ts'
+import { type TestSite, checkBothThemes, createTestSite } from './testSite.ts'
 
-let faces: Faces
+let site: TestSite
 let admin: string
 beforeAll(async () => {
-  faces = await openFaces()
-  const found = await transact(faces.house.jobsPool, (ctx) =>
+  site = await createTestSite()
+  const found = await transact(site.app.jobsPool, (ctx) =>
     ctx.get(sql<{ name: string }>`
       select d.name from identity.demo_person d join platform.account a on a.name = d.name join platform.post p on p.account_id = a.id
       join organisations.organisation o on o.id = p.node_id where o.parent_id is null and p.role = 'ORG_DEPARTMENT' order by d.place limit 1`),
   )
   admin = found.name
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 test('a top administrator saves a provider, sends a test message and finds it in the log', async () => {
-  const page = await faces.openAs(admin, '/console/sms', { size: 'console' })
+  const page = await site.openAs(admin, '/console/sms', { size: 'console' })
   await page.getByLabel('中国移动云MAS').check()
   await page.getByRole('button', { name: '保存设置' }).click()
   await page.getByText('请填写以 https:// 开头的完整接口地址。').waitFor()
@@ -28,51 +28,51 @@ test('a top administrator saves a provider, sends a test message and finds it in
   await page.getByLabel('接收手机号').fill('19800000077')
   await page.getByRole('button', { name: '发送测试短信' }).click()
   await page.getByText('演示环境不实际发送短信。').waitFor()
-  await inBothThemes(page, 'sms-settings')
+  await checkBothThemes(page, 'sms-settings')
   await page.getByRole('tab', { name: '发送记录' }).click()
   await page.getByText('isv.MOBILE_NUMBER_ILLEGAL').waitFor()
-  await inBothThemes(page, 'sms-log')
+  await checkBothThemes(page, 'sms-log')
   await page.getByLabel('输入完整手机号查询').fill('19800000077')
   await page.keyboard.press('Enter')
   await expect.poll(() => page.locator('.rows tbody tr').allInnerTexts()).toEqual([expect.stringContaining('198****0077')])
 })
 
 test('a printed code lets a post holder set a password on the phone', async () => {
-  const { identity } = faces.house.services
-  await transact(faces.house.jobsPool, async (ctx) => {
+  const { identity } = site.app.services
+  await transact(site.app.jobsPool, async (ctx) => {
     const { id: nodeId } = await ctx.get(
       sql<{ id: string }>`select id from organisations.organisation where kind = 'BRANCH' order by path limit 1`,
     )
     const accountId = (await identity.openAccount(ctx, { name: '新任记录人', phone: '19800000078', subjectId: null })) ?? ''
     await identity.putPost(ctx, { accountId, role: 'RECORDER', nodeId })
   })
-  const page = await faces.openAs(admin, '/console/activation', { size: 'console' })
+  const page = await site.openAs(admin, '/console/activation', { size: 'console' })
   await page.locator('.rows tbody tr').first().waitFor()
-  await inBothThemes(page, 'activation')
+  await checkBothThemes(page, 'activation')
   await page.getByLabel('搜索姓名').fill('新任记录人')
   await page.keyboard.press('Enter')
   await expect.poll(() => page.locator('.rows tbody tr').count()).toBe(1)
   await page.getByRole('button', { name: '生成激活码', exact: true }).click()
   const code = await page.locator('.activation-code').innerText()
-  await inBothThemes(page, 'activation-slips')
+  await checkBothThemes(page, 'activation-slips')
 
-  const phone = await faces.open('/')
+  const phone = await site.open('/')
   await phone.getByRole('button', { name: '用激活码登录' }).click()
   await phone.getByRole('heading', { name: '激活账号' }).waitFor()
   const values = { 手机号: '19800000078', 激活码: code, 设置密码: 'a long password', 确认密码: 'a long password' }
   for (const [label, value] of Object.entries(values)) await phone.getByLabel(label).fill(value)
-  await inBothThemes(phone, 'activate')
+  await checkBothThemes(phone, 'activate')
   await phone.getByRole('button', { name: '激活并登录' }).click()
   await phone.locator('.sign-in').waitFor({ state: 'detached' })
 })
 
 test('a branch’s slips are printed ten to a sheet, and a reset waits for a second person', async () => {
-  const page = await faces.openAs(admin, '/console/activation', { size: 'console' })
+  const page = await site.openAs(admin, '/console/activation', { size: 'console' })
   await page.getByRole('row', { name: '新任记录人' }).getByRole('button', { name: '重置账号' }).click()
   await page.getByLabel('重置原因').fill('忘记密码')
   await page.getByRole('button', { name: '提交复核' }).click()
   await page.getByText('已提交，等另一个人').waitFor()
-  await inBothThemes(page, 'activation-reset')
+  await checkBothThemes(page, 'activation-reset')
   await page.getByRole('combobox', { name: '党组织或办事机构' }).fill('龙山村')
   await page.locator('.ant-select-item-option', { hasText: '龙山村党支部' }).first().click()
   await page.getByRole('button', { name: '批量生成激活码' }).click()
@@ -85,10 +85,10 @@ test('a branch’s slips are printed ten to a sheet, and a reset waits for a sec
 })
 
 test('the fixed address of a text message says when a code is wrong', async () => {
-  const page = await faces.open('/c')
+  const page = await site.open('/c')
   await page.getByLabel('收到短信的手机号').fill('19800000079')
   await page.getByLabel('查询码').fill('ABC234')
   await page.getByRole('button', { name: '查询', exact: true }).click()
   expect(await page.getByRole('alert').innerText()).toContain('手机号或查询码不正确')
-  await inBothThemes(page, 'sms-short-link')
+  await checkBothThemes(page, 'sms-short-link')
 })

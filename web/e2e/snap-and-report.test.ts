@@ -6,15 +6,15 @@ import type { Page } from 'playwright-core'
 import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addDays, dayOf } from '#rules'
-import { type Faces, inBothThemes, looked, openFaces } from './testSite.ts'
+import { type TestSite, checkBothThemes, checkPage, createTestSite } from './testSite.ts'
 import { hardCase, whereItIsFound } from './hard-case.ts'
 import { inStore } from './phone.ts'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces({ offline: true })
+  site = await createTestSite({ offline: true })
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 async function photo(bags: number, placed = true) {
   const patch = (left: number, top: number, width: number, height: number, background: string) => ({
@@ -59,7 +59,7 @@ const keptJobs = (page: Page) =>
   })
 
 async function fromToday(who: string, stands: string): Promise<Page> {
-  const page = await faces.openAs(who, '/console', { size: 'console' })
+  const page = await site.openAs(who, '/console', { size: 'console' })
   await page.getByRole('listitem').filter({ hasText: '随手拍' }).filter({ hasText: stands }).getByRole('link').click()
   await page.getByRole('row').filter({ hasText: '三天' }).getByText('暴露垃圾').click()
   await page.getByRole('img', { name: '照片' }).waitFor()
@@ -69,33 +69,33 @@ async function fromToday(who: string, stands: string): Promise<Page> {
 test('from a photo without a signal, by way of the wrong unit and half a job, to “solved”', { timeout: 300_000 }, async () => {
   // Everything that leaves her phone for a report, as the server receives it.
   const received: { head: string; body: Buffer[] }[] = []
-  faces.house.app.server.on('request', (request) => {
+  site.app.http.server.on('request', (request) => {
     if (request.url?.startsWith('/api/report') !== true) return
     const body: Buffer[] = []
     received.push({ head: JSON.stringify([request.method, request.url, request.headers]), body })
     const push = request.push.bind(request)
     request.push = (chunk: Buffer | null) => (chunk && body.push(chunk), push(chunk))
   })
-  const phone = await faces.open('/')
+  const phone = await site.open('/')
   await signal(phone, false)
   await phone.getByRole('link', { name: '随手拍，不用登录' }).click()
   const original = await photo(6)
   await phone.getByLabel('从相册选').waitFor()
-  await looked(phone, 'reports-snap')
+  await checkPage(phone, 'reports-snap')
   await phone.getByLabel('从相册选').setInputFiles([original, { name: 'a.heic', mimeType: 'image/heic', buffer: Buffer.from('ftypheic') }])
   await phone.getByText('“a.heic”打不开').waitFor()
   await press(phone, '遮挡')
   await phone.locator('.brush[width="800"]').click()
-  await looked(phone, 'reports-brush')
+  await checkPage(phone, 'reports-brush')
   await press(phone, '遮好了')
   await phone.getByRole('dialog').waitFor({ state: 'detached' })
   await phone.getByLabel('怎么回事').fill('桥头的垃圾三天没人收，很臭')
   await phone.getByLabel('门牌、网格').fill('桃花溪桥头')
   expect(await phone.getByLabel('类别').inputValue()).toBe('E0102')
-  await looked(phone, 'reports-draft')
+  await checkPage(phone, 'reports-draft')
   await press(phone, '发送')
   await phone.getByRole('heading', { name: '已存在本机，有网络时自动送出' }).waitFor()
-  await looked(phone, 'reports-waits')
+  await checkPage(phone, 'reports-waits')
   await phone.reload()
   await signal(phone, true)
   await phone.getByRole('heading', { name: '已收到，待派单' }).waitFor()
@@ -105,7 +105,7 @@ test('from a photo without a signal, by way of the wrong unit and half a job, to
   for (const { head, body } of received) expect(head + Buffer.concat(body).toString('latin1')).not.toMatch(/CANARY|Exif|cookie|x-device-id/)
 
   const centre = await fromToday('起晓燕', '待派单')
-  await looked(centre, 'reports-centre')
+  await checkPage(centre, 'reports-centre')
   await press(centre, '派单')
   await centre.getByRole('radio', { name: '物业小区' }).check()
   await press(centre, '派单')
@@ -115,12 +115,12 @@ test('from a photo without a signal, by way of the wrong unit and half a job, to
   await press(wrong, '不归我们管')
   await wrong.getByLabel('为什么不归本单位管').fill('桥头在小区围墙外，是市政道路。')
   await wrong.getByLabel('该由谁办').selectOption('URBAN')
-  await looked(wrong, 'reports-not-ours')
+  await checkPage(wrong, 'reports-not-ours')
   await press(wrong, '不归我们管')
   await wrong.getByText('已办：不归我们管').waitFor()
   await wrong.context().close()
 
-  const worker = await faces.openAs('罗有才', '/')
+  const worker = await site.openAs('罗有才', '/')
   await worker.locator('.card', { hasText: '随手拍' }).waitFor()
   await expect.poll(async () => (await inStore(worker, 'shelf').catch(() => [])).some(({ key }) => key.includes('listReports'))).toBe(true)
   async function clear(bags: number, note: string, inRange: boolean) {
@@ -134,24 +134,24 @@ test('from a photo without a signal, by way of the wrong unit and half a job, to
     await worker.getByLabel('从相册选').setInputFiles(await photo(bags))
     await worker.getByRole('img', { name: '第1张' }).waitFor()
     await worker.getByLabel('做了什么').fill(note)
-    await looked(worker, `reports-worker-${bags}`)
+    await checkPage(worker, `reports-worker-${bags}`)
     await press(worker, '办好了')
     await signal(worker, true)
     await phone.getByText(note).first().waitFor()
     await phone.getByRole('img', { name: '办理后' }).first().waitFor()
   }
   await clear(2, '已经清运。', false)
-  await phone.goto(faces.url)
+  await phone.goto(site.url)
   await phone.getByRole('link', { name: /请您确认/ }).waitFor()
-  await looked(phone, 'reports-signed-out')
+  await checkPage(phone, 'reports-signed-out')
   await phone.getByRole('link', { name: /请您确认/ }).click()
-  await inBothThemes(phone, 'reports-fixed')
+  await checkBothThemes(phone, 'reports-fixed')
   await press(phone, '没解决')
   await phone.getByLabel('哪里不对').fill('墙边还剩两袋')
   await press(phone, '发送')
   await phone.getByText(/城市管理局应在.*起4个工作小时/).waitFor()
-  await looked(phone, 'reports-reopened')
-  await worker.goto(faces.url)
+  await checkPage(phone, 'reports-reopened')
+  await worker.goto(site.url)
   await clear(0, '剩下的也清了，冲洗了路面。', true)
   await worker.context().close()
   await press(phone, '解决了')
@@ -165,54 +165,54 @@ test('from a photo without a signal, by way of the wrong unit and half a job, to
     await press(centre, '复查合格')
   }
   await phone.getByRole('heading', { name: '已解决' }).waitFor()
-  await looked(phone, 'reports-solved')
+  await checkPage(phone, 'reports-solved')
   await centre.context().close()
 
   await phone.getByRole('link', { name: '我的随手拍和身边的事' }).click()
   await phone.getByLabel('在哪个村、社区').fill('彝人古镇')
   await phone.getByRole('button', { name: /^彝人古镇社区/ }).click()
   await phone.getByRole('heading', { name: '网格和网格员' }).waitFor()
-  await looked(phone, 'reports-near')
+  await checkPage(phone, 'reports-near')
 
   // The next one knows the neighbourhood, and takes its spot from a tap.
   await phone.getByRole('link', { name: '随手拍', exact: true }).click()
   await press(phone, '大字')
   await phone.getByLabel('怎么回事').fill('路灯不亮')
-  await looked(phone, 'reports-elder')
+  await checkPage(phone, 'reports-elder')
   await press(phone, '大字')
   await phone.locator('summary', { hasText: '在地图上点出位置' }).click()
   await phone.locator('canvas').click()
   await phone.getByRole('status').filter({ hasText: '网格' }).first().waitFor()
-  await looked(phone, 'reports-map')
+  await checkPage(phone, 'reports-map')
   await press(phone, '位置不对，或不想带上')
   await press(phone, '发送')
-  await looked(phone, 'reports-me-too')
+  await checkPage(phone, 'reports-me-too')
   await press(phone, '我也遇到')
   await phone.getByText('配件明天到').first().waitFor()
   await phone.context().close()
 })
 
 test('a first report without a signal or a place in its photo waits by the name of its village, and a worker out of range puts it off', async () => {
-  const phone = await faces.open('/nearby')
+  const phone = await site.open('/nearby')
   await phone.getByRole('link', { name: '随手拍', exact: true }).waitFor()
   await signal(phone, false)
-  await phone.goto(faces.url)
+  await phone.goto(site.url)
   await phone.getByRole('link', { name: '随手拍，不用登录' }).click()
   await phone.getByLabel('从相册选').setInputFiles(await Promise.all(Array.from({ length: 7 }, () => photo(1, false))))
   await phone.getByText('最多6张').waitFor()
   await phone.getByLabel('怎么回事').fill('井盖没了，跟物业主任说了也不作为')
   await phone.getByLabel('在哪个村、社区').fill('彝人古镇')
   await phone.getByText('写好村名就可以发送').waitFor()
-  await looked(phone, 'reports-unplaced')
+  await checkPage(phone, 'reports-unplaced')
   await press(phone, '发送')
   await phone.getByRole('heading', { name: '已存在本机，有网络时自动送出' }).waitFor()
   await signal(phone, true)
   await phone.getByRole('heading', { name: '已收到，待派单' }).waitFor()
 
-  const centre = await faces.openAs('起晓燕', '/console/reports', { size: 'console' })
+  const centre = await site.openAs('起晓燕', '/console/reports', { size: 'console' })
   await centre.getByText('井盖没了').click()
   await centre.getByText('确认后才能派单').waitFor()
-  await looked(centre, 'reports-mentions')
+  await checkPage(centre, 'reports-mentions')
   await press(centre, '看过了，不是反映人的问题')
   await press(centre, '看过了，不是反映人的问题')
   await press(centre, '派单')
@@ -220,13 +220,13 @@ test('a first report without a signal or a place in its photo waits by the name 
   await press(centre, '派单')
   await centre.getByText('已办：派单').waitFor()
 
-  const worker = await faces.openAs('罗有才', '/reports')
+  const worker = await site.openAs('罗有才', '/reports')
   await worker.getByRole('link', { name: /井盖/ }).click()
   await press(worker, '暂时办不了')
   await signal(worker, false)
   await worker.getByLabel('为什么').fill('先围起来了，井盖要订做。')
   await worker.getByLabel('哪天能办好').fill(addDays(dayOf(new Date()), 3))
-  await looked(worker, 'reports-put-off')
+  await checkPage(worker, 'reports-put-off')
   await press(worker, '暂时办不了')
   await worker.getByRole('heading', { name: '已存在本机，有网络时自动送出' }).waitFor()
   await signal(worker, true)
@@ -236,7 +236,7 @@ test('a first report without a signal or a place in its photo waits by the name 
 })
 
 test('what somebody reported while signed in is not shown to the next one on that phone', async () => {
-  const phone = await faces.openAs('自美芳', '/')
+  const phone = await site.openAs('自美芳', '/')
   await phone.getByRole('link', { name: '随手拍' }).click()
   await phone.getByLabel('怎么回事').fill('社区书记收了我家两千块钱')
   await phone.getByText('直接交纪委监委').waitFor()
@@ -245,39 +245,39 @@ test('what somebody reported while signed in is not shown to the next one on tha
   const { pathname } = new URL(phone.url())
   await phone.goBack()
   await phone.getByRole('link', { name: /两千块钱/ }).waitFor()
-  await looked(phone, 'reports-home')
+  await checkPage(phone, 'reports-home')
   await phone.getByRole('link', { name: '我', exact: true }).click()
   await press(phone, '退出登录')
   await phone.locator('.sign-in').waitFor()
   await expect.poll(() => phone.getByText('两千块钱').count()).toBe(0)
-  await phone.goto(faces.url + pathname)
+  await phone.goto(site.url + pathname)
   expect(await phone.getByRole('heading', { level: 2 }).innerText()).toBe('这部手机上没有这件随手拍')
   await phone.context().close()
 })
 
 test('the head of the centre assigns two at once, reads the numbers, and tries a rule before it holds', async () => {
-  const page = await faces.openAs('李春华', '/console/reports?map=yes', { size: 'console' })
+  const page = await site.openAs('李春华', '/console/reports?map=yes', { size: 'console' })
   for (const what of ['地砖', '酒吧音响']) await page.getByRole('row').filter({ hasText: what }).getByRole('checkbox').check()
-  await looked(page, 'reports-queue')
+  await checkPage(page, 'reports-queue')
   await press(page, '按建议派出2件')
   await page.getByText('已派出2件').waitFor()
   await page.getByRole('link', { name: '数字' }).click()
   await page.getByText('响应率').waitFor()
-  await looked(page, 'reports-numbers')
+  await checkPage(page, 'reports-numbers')
   await page.getByRole('link', { name: '派单规则' }).click()
   await press(page, '加一条')
   await press(page, '用办过的试算')
   expect(await page.getByText(/一次派对/).innerText()).toContain('改后0件')
-  await looked(page, 'reports-book')
+  await checkPage(page, 'reports-book')
   await press(page, '发布')
   await page.getByRole('option', { name: /第1版/ }).waitFor({ state: 'attached' })
   await page.context().close()
 })
 
 test('what no one unit can solve: the whistle, and three co-building units', { timeout: 300_000 }, () =>
-  expect(hardCase(faces)).resolves.toBeUndefined(),
+  expect(hardCase(site)).resolves.toBeUndefined(),
 )
 
 test('co-building, topics and volunteering are found where people look for them', { timeout: 180_000 }, () =>
-  expect(whereItIsFound(faces)).resolves.toBeUndefined(),
+  expect(whereItIsFound(site)).resolves.toBeUndefined(),
 )

@@ -7,13 +7,13 @@ import type { Locator, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addDays, checkCharacter, dayOf } from '#rules'
 import { readPdf } from '../../server/test/pdf.ts'
-import { type Faces, looked, openFaces } from './testSite.ts'
+import { type TestSite, checkPage, createTestSite } from './testSite.ts'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces({ offline: true })
+  site = await createTestSite({ offline: true })
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 const born = (name: string, day: string) => ({ name, number: `530000${day}555${checkCharacter(`530000${day}555`)}` })
 const [mother, grandfather] = [born('李阿香', '19980102'), born('赵老贵', '19420102')]
@@ -24,7 +24,7 @@ const press = (page: Page, name: string) => page.getByRole('button', { name, exa
 
 /** From 今天 to the case, as everybody goes. */
 async function fromToday(who: string, line: string): Promise<Page> {
-  const page = desks.get(who) ?? (await faces.openAs(who, '/console', { size: 'console' }))
+  const page = desks.get(who) ?? (await site.openAs(who, '/console', { size: 'console' }))
   if (desks.has(who)) await page.locator('.rail').getByRole('link', { name: /^今天/ }).click()
   desks.set(who, page)
   await page.getByRole('listitem').filter({ hasText: line }).getByRole('link').click()
@@ -46,7 +46,7 @@ async function decide(item: string, officer: string, head: string, amount?: stri
   await take(examining, '审查', () => examining.getByRole('radio', { name: '是' }).check())
   const deciding = await fromToday(head, `${item}：待决定`)
   await deciding.getByRole('button', { name: '批准', exact: true }).waitFor()
-  if (amount !== undefined) await looked(deciding, 'station-decision')
+  if (amount !== undefined) await checkPage(deciding, 'station-decision')
   await take(deciding, '批准', amount === undefined ? undefined : () => deciding.getByLabel('发多少元？').fill(amount))
 }
 
@@ -56,15 +56,15 @@ async function downloaded(page: Page, button: Locator): Promise<Buffer> {
 }
 
 test('a birth: one form on the phone, two departments, a certificate that verifies, and a rating', { timeout: 400_000 }, async () => {
-  const phone = await faces.openAs(mother.name, '/')
+  const phone = await site.openAs(mother.name, '/')
   await phone.getByRole('link', { name: '办事', exact: true }).click()
   await phone.getByRole('link', { name: /出生一件事/ }).click()
   await phone.getByText('公安部门已有').first().waitFor()
   await phone.getByLabel('您住在哪里？').fill('金水河村')
   await phone.getByRole('button', { name: /^金水河村/ }).click()
   await phone.getByText('金水河村便民服务站').first().waitFor()
-  await looked(phone, 'station-guide')
-  const empty = await faces.house.app.inject({ url: '/api/procedures/life.birth/paper' })
+  await checkPage(phone, 'station-guide')
+  const empty = await site.app.http.inject({ url: '/api/procedures/life.birth/paper' })
   expect(readPdf(empty.rawPayload).text).toContain('孩子叫什么名字')
   await phone.getByRole('link', { name: '开始办理' }).click()
   const goOn = () => press(phone, '下一步')
@@ -75,7 +75,7 @@ test('a birth: one form on the phone, two departments, a certificate that verifi
   await phone.getByRole('radio', { name: '本人' }).check()
   await goOn()
   for (const part of ['出生医学证明', '出生登记']) await phone.getByRole('checkbox', { name: part }).check()
-  await looked(phone, 'station-parts')
+  await checkPage(phone, 'station-parts')
   await goOn()
   await phone.getByLabel('孩子叫什么名字？').fill('李小禾')
   await goOn()
@@ -100,14 +100,14 @@ test('a birth: one form on the phone, two departments, a certificate that verifi
   await goOn()
   await press(phone, '提交申请')
   await phone.getByRole('heading', { name: '待核实答复' }).waitFor()
-  await looked(phone, 'station-complaint')
+  await checkPage(phone, 'station-complaint')
   await phone.goto(birth)
 
   await take(await fromToday('罗小琴', '出生一件事：待受理'), '受理')
   await decide('出生医学证明', '刀晓兰', '熊建华')
   await decide('出生登记（上户口）', '罗小琴', '赵国华')
   await phone.getByRole('heading', { name: '各项都有了结果' }).waitFor()
-  await looked(phone, 'station-birth-done')
+  await checkPage(phone, 'station-birth-done')
   await press(phone, '评价这次服务')
   await phone.getByRole('radio', { name: '非常满意' }).check()
   await press(phone, '提交评价')
@@ -115,20 +115,20 @@ test('a birth: one form on the phone, two departments, a certificate that verifi
 
   await phone.getByRole('link', { name: /出生医学证明/ }).click()
   const certificate = await downloaded(phone, phone.getByRole('button', { name: '下载证照（PDF）' }))
-  await looked(phone, 'station-certificate')
+  await checkPage(phone, 'station-certificate')
   expect(readPdf(certificate).text).toContain('李小禾')
   const [, address = ''] = /\/URI \(https?:\/\/[^/]+(.+?)\)/.exec(certificate.toString('latin1')) ?? []
-  const stranger = await faces.open(address)
+  const stranger = await site.open(address)
   await stranger.getByText('真实有效').waitFor()
-  await looked(stranger, 'station-verified')
-  await stranger.goto(`${faces.url}/verify/certificate`)
+  await checkPage(stranger, 'station-verified')
+  await stranger.goto(`${site.url}/verify/certificate`)
   await stranger.getByText('请扫码').waitFor()
   await stranger.locator('input[type=file]').setInputFiles({ name: '证照.pdf', mimeType: 'application/pdf', buffer: certificate })
   await stranger.getByText('真实有效').waitFor()
 })
 
 test('an allowance by mandate and a proof on the spot, taken without a network', { timeout: 400_000 }, async () => {
-  const counter = await faces.openAs('盘秀英', '/console/counter', { size: 'console' })
+  const counter = await site.openAs('盘秀英', '/console/counter', { size: 'console' })
   desks.set('盘秀英', counter)
   await counter.getByText(/^备用编号 \d+ 个/).waitFor()
   const receipt = counter.getByRole('region', { name: '收件回执' })
@@ -153,7 +153,7 @@ test('an allowance by mandate and a proof on the spot, taken without a network',
 
   await counter.evaluate(async () => void (await navigator.serviceWorker.ready))
   await counter.context().setOffline(true)
-  await counter.goto(`${faces.url}/console/counter`)
+  await counter.goto(`${site.url}/console/counter`)
   await counter.getByText('没有网络，照常收件').waitFor()
   await begin('F2', '高龄津贴')
   await counter.keyboard.type(`${grandfather.name} ${grandfather.number}\n`)
@@ -163,14 +163,14 @@ test('an allowance by mandate and a proof on the spot, taken without a network',
     .getByRole('radiogroup', { name: /凭委托代办/ })
     .getByLabel('是')
     .check()
-  await looked(counter, 'station-counter')
+  await checkPage(counter, 'station-counter')
   const [number = ''] = await receive()
   await begin('F2', '在本村居住情况证明')
   await counter.keyboard.type(`${mother.name} ${mother.number}\n`)
   await counter.getByLabel('办来做什么用？').fill('孩子入园')
   const proof = await receive()
   await counter.getByRole('button', { name: '当场办结' }).click()
-  await looked(counter, 'station-offline')
+  await checkPage(counter, 'station-offline')
   await counter.context().setOffline(false)
   await counter.getByText('件待送出').waitFor({ state: 'detached' })
 
@@ -181,10 +181,10 @@ test('an allowance by mandate and a proof on the spot, taken without a network',
   await take(counter, '交给本人', () => counter.getByLabel(/谁领走的/).fill('送到家里，本人签收'))
 
   /** At home, with the receipt alone. */
-  const follow = ([own = '', secret = '']: string[]) => faces.open(`/follow#${own.replaceAll('-', '')}.${secret.replaceAll('-', '')}`)
+  const follow = ([own = '', secret = '']: string[]) => site.open(`/follow#${own.replaceAll('-', '')}.${secret.replaceAll('-', '')}`)
   const log = await follow(mandate)
   await log.getByText(`申请：高龄津贴（${number}）`).first().waitFor()
-  await looked(log, 'station-mandate')
+  await checkPage(log, 'station-mandate')
   const home = await follow(proof)
   expect(readPdf(await downloaded(home, home.getByRole('button', { name: '下载证照（PDF）' }))).text).toContain('孩子入园')
 })

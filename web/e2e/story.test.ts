@@ -11,7 +11,7 @@ import { transact } from '#platform'
 import { dayOf } from '#rules'
 import { timeOf } from '../shared/dates.ts'
 import { signInAs } from '../../server/test/person.ts'
-import { barriers, type Faces, keepPicture, openFaces } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 
 const secretary = '李阿普'
 const recorder = '白云芬'
@@ -19,17 +19,17 @@ const patrolling = '盘文亮'
 const province = '王海燕'
 const branch = '隔界村党支部'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces({ dutyDue: true })
+  site = await createTestSite({ dutyDue: true })
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 /** The branch's duty of this quarter as the platform tells it. */
 async function generalMeeting() {
-  const node = await transact(faces.house.jobsPool, (ctx) => findNode(ctx, demoId('branch', '隔界村')), { reads: true })
+  const node = await transact(site.app.jobsPool, (ctx) => findNode(ctx, demoId('branch', '隔界村')), { reads: true })
   if (node === undefined) throw new Error('no branch')
-  const person = await signInAs(faces.house, { role: 'RECORDER', node })
+  const person = await signInAs(site.app, { role: 'RECORDER', node })
   const today = dayOf(new Date())
   const { items } = await person.call(listDuties, {
     params: { organisationId: node.id },
@@ -55,12 +55,12 @@ function whenMoved(page: Page, testId: string): Promise<number> {
 
 test('a branch holds a meeting, and the province sees it', { timeout: 240_000 }, async () => {
   // Before: the phone says what is due and why; the general meeting of this quarter is not on record yet.
-  const phone = await faces.openAs(secretary, '/')
+  const phone = await site.openAs(secretary, '/')
   await phone.locator('.duty-card').first().waitFor()
-  await keepPicture(phone, 'story-1-what-is-due')
+  await saveScreenshot(phone, 'story-1-what-is-due')
   await phone.getByRole('button', { name: '为什么？' }).first().click()
   await phone.getByRole('dialog').getByText('条例').first().waitFor()
-  await keepPicture(phone, 'story-1-why')
+  await saveScreenshot(phone, 'story-1-why')
   await phone.keyboard.press('Escape')
   expect(await generalMeeting(), 'before').toMatchObject({ done: 0, required: 1 })
 
@@ -75,33 +75,33 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await phone.getByLabel('地点').fill('隔界村党员活动室')
   await phone.getByRole('button', { name: '加一项议题' }).click()
   await phone.getByLabel('第 1 项议题').fill('讨论并通过冬季巡边排班')
-  expect(await barriers(phone)).toEqual([])
-  await keepPicture(phone, 'story-2-plan')
+  expect(await a11yViolations(phone)).toEqual([])
+  await saveScreenshot(phone, 'story-2-plan')
   await phone.getByRole('button', { name: '存下并发通知' }).click()
   await phone.getByText('已通知').first().waitFor()
-  await keepPicture(phone, 'story-2-notified')
+  await saveScreenshot(phone, 'story-2-notified')
   const address = new URL(phone.url()).pathname
 
   // The member on patrol is told why, by name and article of nothing else.
-  const member = await faces.openAs(patrolling, '/')
-  await member.goto(`${faces.url}/notices`)
+  const member = await site.openAs(patrolling, '/')
+  await member.goto(`${site.url}/notices`)
   await member.getByText('支部党员大会：巡边排班和边疆治理党课').first().waitFor()
-  await keepPicture(member, 'story-3-told')
+  await saveScreenshot(member, 'story-3-told')
 
   // The recorder opens it on the console and begins: the roster of the day is fixed.
-  const desk = await faces.openAs(recorder, '/console', { size: 'console' })
+  const desk = await site.openAs(recorder, '/console', { size: 'console' })
   const [, , organisationId = '', gatheringId = ''] = address.split('/')
-  await desk.goto(`${faces.url}/console/o/${organisationId}/gatherings/${organisationId}/${gatheringId}`)
+  await desk.goto(`${site.url}/console/o/${organisationId}/gatherings/${organisationId}/${gatheringId}`)
   await desk.getByRole('button', { name: '开始点名' }).click()
   const roll = desk.getByRole('grid', { name: '点名' })
   await roll.locator('tbody tr').nth(10).waitFor()
   expect(await roll.locator('tbody tr').count(), 'eleven members are expected').toBe(11)
 
   // The member signs in from the stream, with one tap.
-  await member.goto(`${faces.url}${address}/sign-in`)
+  await member.goto(`${site.url}${address}/sign-in`)
   await member.getByRole('button', { name: '确认我在线上' }).click()
   await member.getByText('没有记录位置').waitFor()
-  await keepPicture(member, 'story-4-signed-in')
+  await saveScreenshot(member, 'story-4-signed-in')
 
   // The roll is called with the keyboard alone; the heading says whether it is valid, by how many, by which article.
   await desk.reload()
@@ -112,14 +112,14 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
     .getByText(/还差 \d+ 人|不足|无效/)
     .first()
     .waitFor()
-  await keepPicture(desk, 'story-5-too-few')
+  await saveScreenshot(desk, 'story-5-too-few')
   await desk.getByRole('button', { name: /其余 \d+ 人都到/ }).click()
   await desk.getByText('都已保存 ✓').waitFor()
   await desk
     .getByText(/第十一条/)
     .first()
     .waitFor()
-  await keepPicture(desk, 'story-5-roll')
+  await saveScreenshot(desk, 'story-5-roll')
 
   // The record: item by item, with a resolution and its arithmetic.
   await desk.getByLabel('议题 1 的情况').fill('商定十二月巡边分三组，每组三至四人，雨天由护边员带队。')
@@ -129,34 +129,34 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await desk.keyboard.press('Control+s')
   await desk.getByText('记录已保存').waitFor()
   await desk.locator('.judged', { hasText: '决议通过' }).waitFor()
-  expect(await barriers(desk)).toEqual([])
-  await keepPicture(desk, 'story-6-record')
+  expect(await a11yViolations(desk)).toEqual([])
+  await saveScreenshot(desk, 'story-6-record')
   await desk.getByText(/^等.+确认，已经通知/).waitFor()
 
   // The secretary, a second person, confirms; a moment later the province counts it.
-  const wall = await faces.openAs(province, '/screen', { size: 'screen', theme: 'dark' })
+  const wall = await site.openAs(province, '/screen', { size: 'screen', theme: 'dark' })
   await wall.getByTestId('counter-gatherings').waitFor()
   await wall.locator('.just li').first().waitFor()
   const before = Number((await wall.getByTestId('counter-gatherings').locator('b').textContent())?.replaceAll(',', ''))
   const moved = whenMoved(wall, 'counter-gatherings')
-  await phone.goto(`${faces.url}${address}`)
+  await phone.goto(`${site.url}${address}`)
   await phone.getByRole('button', { name: '确认', exact: true }).click()
-  await keepPicture(phone, 'story-7-confirm')
+  await saveScreenshot(phone, 'story-7-confirm')
   const answered = phone.waitForResponse((response) => response.url().endsWith('/confirmation') && response.ok()).then(() => Date.now())
   await phone.getByRole('dialog').getByRole('button', { name: '确认', exact: true }).click()
   const milliseconds = (await moved) - (await answered)
   console.log(`the province's screen moved ${milliseconds} ms after the confirmation was answered`)
   const after = Number((await wall.getByTestId('counter-gatherings').locator('b').textContent())?.replaceAll(',', ''))
   expect(after).toBe(before + 1)
-  await keepPicture(wall, 'story-8-counted')
+  await saveScreenshot(wall, 'story-8-counted')
 
   // The branch's duty is met, and the page says so.
   await phone.getByRole('heading', { name: '这次活动完成了' }).waitFor()
   await phone.getByText(/支部党员大会 1\/1/).waitFor()
   await phone.getByRole('button', { name: '归档', exact: true }).click()
   await phone.getByText('已归档').first().waitFor()
-  expect(await barriers(phone)).toEqual([])
-  await keepPicture(phone, 'story-9-fulfilled')
+  expect(await a11yViolations(phone)).toEqual([])
+  await saveScreenshot(phone, 'story-9-fulfilled')
   expect(await generalMeeting(), 'after').toMatchObject({ state: 'MET', done: 1, required: 1 })
 
   // And the screen opens from the province down to the record.
@@ -175,11 +175,11 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await record.waitFor()
   expect(await record.textContent()).toContain('讨论并通过冬季巡边排班')
   expect(await record.textContent()).toMatch(/应到 11 人/)
-  expect(await barriers(wall)).toEqual([])
-  await keepPicture(wall, 'story-10-record')
+  expect(await a11yViolations(wall)).toEqual([])
+  await saveScreenshot(wall, 'story-10-record')
 
   // The member's own record of attendance has it too.
-  await member.goto(`${faces.url}/me/attendance`)
+  await member.goto(`${site.url}/me/attendance`)
   await member.getByText('支部党员大会：巡边排班和边疆治理党课').waitFor()
-  await keepPicture(member, 'story-11-my-attendance')
+  await saveScreenshot(member, 'story-11-my-attendance')
 })

@@ -2,27 +2,27 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { tone } from '../../server/test/sound.ts'
-import { barriers, type Faces, keepPicture, openFaces, toPage } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, toPage } from './testSite.ts'
 import { type Line, openLine } from './network.ts'
 
-let faces: Faces
+let site: TestSite
 let line: Line
 
 beforeAll(async () => {
-  faces = await openFaces({ offline: true })
-  line = await openLine(Number(new URL(faces.url).port))
+  site = await createTestSite({ offline: true })
+  line = await openLine(Number(new URL(site.url).port))
 })
 
 afterAll(async () => {
   line.close()
-  await faces.close()
+  await site.close()
 })
 
 const title = '巡边路上听'
 
 /** The town's committee publishes an article and a sound to everything below it. */
 async function publish(): Promise<void> {
-  const page = await faces.openAs('周丽萍', '/console', { size: 'console' })
+  const page = await site.openAs('周丽萍', '/console', { size: 'console' })
   await toPage(page, '学习')
   await page.getByRole('button', { name: '发布学习包' }).click()
   await page.getByLabel('标题').fill(title)
@@ -35,8 +35,8 @@ async function publish(): Promise<void> {
   await sound.getByLabel('这一部分叫什么').fill('路上听')
   await sound.getByLabel('文件').setInputFiles({ name: '路上听.wav', mimeType: 'audio/wav', buffer: tone(800_000) })
   await sound.getByText('✓ 已上传').waitFor()
-  expect(await barriers(page)).toEqual([])
-  await keepPicture(page, 'console-study')
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'console-study')
   await page.getByRole('button', { name: '发布', exact: true }).click()
   await page.getByRole('heading', { name: title }).waitFor()
 }
@@ -44,7 +44,7 @@ const pack = (page: Page) => page.getByRole('article', { name: title })
 
 test('a pack is published, fetched, cut, resumed and read without a network; what was studied together is counted', async () => {
   await publish()
-  const page = await faces.open('/')
+  const page = await site.open('/')
   await page.goto(`${line.url}/study`)
   await page.locator('.sign-in-demo button', { hasText: '盘文亮' }).first().click()
   const ranges: (string | undefined)[] = []
@@ -53,8 +53,8 @@ test('a pack is published, fetched, cut, resumed and read without a network; wha
   })
   await pack(page).waitFor()
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
-  expect(await barriers(page)).toEqual([])
-  await keepPicture(page, 'mobile-study')
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'mobile-study')
 
   // The browser does not tell what network it is, so the owner is asked, with the size.
   await pack(page)
@@ -69,7 +69,7 @@ test('a pack is published, fetched, cut, resumed and read without a network; wha
   await expect.poll(() => pack(page).locator('progress').getAttribute('value').then(Number)).toBeGreaterThan(100_000)
   line.break()
   await pack(page).getByText('网络断了').waitFor()
-  await keepPicture(page, 'mobile-study-cut')
+  await saveScreenshot(page, 'mobile-study-cut')
   line.mend()
   await pack(page).getByRole('button', { name: '接着下载' }).click()
   await pack(page).getByRole('link', { name: '打开' }).waitFor()
@@ -85,14 +85,14 @@ test('a pack is published, fetched, cut, resumed and read without a network; wha
   await page.getByLabel('我的笔记').fill('雨季走上面那条路。')
   await page.getByText('✓ 已存在这部手机').waitFor()
   await page.getByRole('radio', { name: '特大' }).check()
-  expect(await barriers(page)).toEqual([])
-  await keepPicture(page, 'mobile-study-offline')
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'mobile-study-offline')
   await page.reload()
   await expect.poll(() => page.getByLabel('我的笔记').inputValue()).toBe('雨季走上面那条路。')
 
   await page.context().setOffline(false)
   await page.goto(`${line.url}/study/ledger`)
   await page.getByText(/年集体学习和集中培训共记[\d.]+学时/).waitFor()
-  expect(await barriers(page)).toEqual([])
-  await keepPicture(page, 'mobile-study-ledger')
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'mobile-study-ledger')
 })

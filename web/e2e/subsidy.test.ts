@@ -6,22 +6,22 @@ import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { agencyId } from '#modules/directory/agencies'
 import { addDays, dayOf } from '#rules'
-import { type Faces, keepPicture, looked, openFaces } from './testSite.ts'
+import { type TestSite, saveScreenshot, checkPage, createTestSite } from './testSite.ts'
 
-let faces: Faces
+let site: TestSite
 beforeAll(async () => {
-  faces = await openFaces({ offline: true })
+  site = await createTestSite({ offline: true })
 })
-afterAll(() => faces.close())
+afterAll(() => site.close())
 
 const father = { name: '李老根', identityNumber: '530000190001010010' }
 
 /** From 今天 to the case, as everybody goes. */
 async function fromToday(who: string, act: (page: Page) => Promise<void>): Promise<void> {
-  const page = await faces.openAs(who, '/console', { size: 'console' })
+  const page = await site.openAs(who, '/console', { size: 'console' })
   const waiting = page.getByRole('listitem').filter({ hasText: '残疾人两项补贴' })
   await waiting.waitFor()
-  await looked(page, `cases-today-${who}`)
+  await checkPage(page, `cases-today-${who}`)
   await waiting.getByRole('link').click()
   await page.getByRole('row').filter({ hasText: father.name }).click()
   await act(page)
@@ -29,10 +29,10 @@ async function fromToday(who: string, act: (page: Page) => Promise<void>): Promi
 }
 
 test('from a phone without a signal to the payment, through six people', { timeout: 300_000 }, async () => {
-  const phone = await faces.openAs('李阿香', '/')
+  const phone = await site.openAs('李阿香', '/')
   await phone.getByRole('link', { name: '办事', exact: true }).click()
   await phone.getByRole('link', { name: /残疾人两项补贴/ }).click()
-  await looked(phone, 'services-guide')
+  await checkPage(phone, 'services-guide')
   await phone.getByRole('link', { name: '开始申请' }).click()
   await phone.getByLabel('您住在哪里？').fill('金水河村')
   await phone
@@ -46,7 +46,7 @@ test('from a phone without a signal to the payment, through six people', { timeo
   await goOn()
   await phone.getByText('公民身份号码应为18位').waitFor()
   await phone.getByLabel('身份证号').fill(father.identityNumber)
-  await looked(phone, 'services-question')
+  await checkPage(phone, 'services-question')
   await goOn()
   await phone.getByLabel('困难残疾人生活补贴').check()
   await goOn()
@@ -58,21 +58,21 @@ test('from a phone without a signal to the payment, through six people', { timeo
   await goOn()
   await goOn()
   await phone.getByText(father.name).waitFor()
-  await looked(phone, 'services-check')
+  await checkPage(phone, 'services-check')
   await phone.getByRole('button', { name: '提交申请' }).click()
   await phone.getByRole('heading', { name: '已存在本机，有网络时自动送出' }).waitFor()
-  await looked(phone, 'services-kept-here')
+  await checkPage(phone, 'services-kept-here')
   await phone.context().setOffline(false)
   await phone.evaluate(() => void window.dispatchEvent(new Event('online')))
   await phone.getByText('现在由金水河镇便民服务中心办理').waitFor()
-  await looked(phone, 'services-case')
-  await phone.goto(`${faces.url}/services/disability-subsidy/apply`)
+  await checkPage(phone, 'services-case')
+  await phone.goto(`${site.url}/services/disability-subsidy/apply`)
   await expect.soft(phone.getByText(/金水河村/).waitFor({ timeout: 9000 }), 'not asked again').resolves.toBeUndefined()
-  await looked(phone, 'services-again')
+  await checkPage(phone, 'services-again')
   await phone.getByRole('link', { name: /已经申请过.*李老根/ }).click({ timeout: 9000 })
 
   await fromToday('罗小琴', async (page) => {
-    await looked(page, 'cases-record')
+    await checkPage(page, 'cases-record')
     await page.getByRole('button', { name: '受理' }).click()
     await page.getByRole('button', { name: '安排入户' }).click()
     await page.getByLabel('哪天上门？申请人会看到').fill(addDays(dayOf(new Date()), 2))
@@ -92,7 +92,7 @@ test('from a phone without a signal to the payment, through six people', { timeo
   await fromToday('马国栋', async (page) => {
     await page.getByRole('button', { name: '批准', exact: true }).click()
     await page.getByLabel('每月发多少元？').fill('100')
-    await looked(page, 'cases-decision')
+    await checkPage(page, 'cases-decision')
     await page.getByRole('button', { name: '批准', exact: true }).click()
     await page.getByText(/已办：批准/).waitFor()
   })
@@ -101,13 +101,13 @@ test('from a phone without a signal to the payment, through six people', { timeo
     await page.getByText(/6230 0000 0000 1234/).waitFor()
     await page.getByRole('button', { name: '大字' }).click()
     expect(await page.getByText(/6230 0000 0000 1234/).evaluate((text) => getComputedStyle(text).fontSize)).toBe('18.9px')
-    await looked(page, 'cases-elder')
+    await checkPage(page, 'cases-elder')
     await page.getByRole('button', { name: '发放' }).click()
     await page.getByText(/已办：发放/).waitFor()
   })
   await phone.getByRole('heading', { name: '已发放' }).waitFor()
   expect(await phone.getByText(/^现在由/).count()).toBe(0)
-  await looked(phone, 'services-done')
+  await checkPage(phone, 'services-done')
 })
 
 /** Everything that pages can keep in this browser, but for the app's own scripts. */
@@ -126,10 +126,10 @@ test(
   { timeout: 300_000 },
   async () => {
     const centre = agencyId('532530102000')
-    const kiosk = await faces.open('/agencies', { size: 'console' })
+    const kiosk = await site.open('/agencies', { size: 'console' })
     await kiosk.clock.install()
     await kiosk.evaluate(() => navigator.serviceWorker.ready.then(() => localStorage.clear()))
-    await kiosk.goto(`${faces.url}/kiosk/${centre}`)
+    await kiosk.goto(`${site.url}/kiosk/${centre}`)
     const book = () => kiosk.getByRole('link', { name: /^预约办事/ }).click()
     const signIn = async () => {
       await book()
@@ -138,7 +138,7 @@ test(
       await kiosk.getByLabel('怎么称呼去办事的人？').waitFor()
     }
     await kiosk.getByText('卫生院对面').waitFor()
-    await looked(kiosk, 'station-kiosk')
+    await checkPage(kiosk, 'station-kiosk')
     const before = await keptIn(kiosk)
     const nothing = { ...before, cookies: [], words: [], databases: [], caches: [] }
     expect(before).toEqual(nothing)
@@ -159,7 +159,7 @@ test(
     await goOn()
     await kiosk.getByRole('button', { name: '提交' }).click()
     await kiosk.getByRole('heading', { name: '已约好下午' }).waitFor()
-    await looked(kiosk, 'station-booked')
+    await checkPage(kiosk, 'station-booked')
     await kiosk.getByRole('button', { name: /办事预约单/ }).click()
     await kiosk.getByRole('dialog', { name: '这台机器上办不了这一项' }).getByRole('button').click()
     expect(await keptIn(kiosk), 'while she is there').toEqual({ ...nothing, cookies: ['yigongli', 'yigongli_known'] })
@@ -167,7 +167,7 @@ test(
     // She walks away.
     await kiosk.clock.fastForward(121_000)
     await kiosk.getByRole('dialog', { name: '您还在吗？' }).waitFor()
-    await keepPicture(kiosk, 'station-kiosk-idle')
+    await saveScreenshot(kiosk, 'station-kiosk-idle')
     await kiosk.clock.fastForward(30_000)
     await kiosk.getByText('这台机器不保存您的信息').waitFor()
     expect(await keptIn(kiosk)).toEqual(nothing)
@@ -175,7 +175,7 @@ test(
 
     // The power goes in the middle of a form: the cookie that stays opens nothing.
     await signIn()
-    await kiosk.goto(`${faces.url}/services`)
+    await kiosk.goto(`${site.url}/services`)
     await kiosk.getByRole('button', { name: '获取验证码' }).click()
     expect(
       await kiosk.evaluate(
@@ -184,7 +184,7 @@ test(
     ).toBe(401)
     await kiosk.context().close()
 
-    const desk = await faces.openAs('罗小琴', '/console/queue', { size: 'console' })
+    const desk = await site.openAs('罗小琴', '/console/queue', { size: 'console' })
     await desk.getByRole('listitem').filter({ hasText: '盘阿婆' }).waitFor()
     const done = async (text: string) => {
       await desk.getByRole('status').getByText(text).first().waitFor()
@@ -192,15 +192,15 @@ test(
     }
     await desk.keyboard.press('1')
     await done('1号')
-    await looked(desk, 'station-queue-booked')
+    await checkPage(desk, 'station-queue-booked')
     await desk.getByRole('button', { name: '人到了，取号' }).press('Enter')
     await done('2号')
     await desk.keyboard.press('n')
     await desk.getByRole('region', { name: '正在叫' }).getByText('2号', { exact: true }).waitFor()
-    await looked(desk, 'station-queue')
-    const television = await faces.open(`/screen/stations/${centre}`, { size: 'screen' })
+    await checkPage(desk, 'station-queue')
+    const television = await site.open(`/screen/stations/${centre}`, { size: 'screen' })
     await television.getByText('2号 请到1号窗口').waitFor()
-    await looked(television, 'station-screen')
+    await checkPage(television, 'station-screen')
     await television.context().setOffline(true)
     await television.getByText('网络断了，请听窗口叫号').waitFor()
     expect(await television.getByText('2号').count()).toBe(0)
@@ -209,7 +209,7 @@ test(
 )
 
 test('somebody without a phone is served at the counter, and their receipt opens the case anywhere', { timeout: 120_000 }, async () => {
-  const counter = await faces.openAs('罗小琴', '/console/cases', { size: 'console' })
+  const counter = await site.openAs('罗小琴', '/console/cases', { size: 'console' })
   await counter.getByRole('button', { name: '替人申请' }).click()
   await counter.getByLabel('办什么事').and(counter.getByRole('combobox')).fill('老年人优待证')
   await counter.keyboard.press('Enter')
@@ -218,20 +218,20 @@ test('somebody without a phone is served at the counter, and their receipt opens
   await counter.getByRole('button', { name: '收件', exact: true }).click()
   const receipt = counter.getByRole('region', { name: '收件回执' })
   await receipt.getByText('已发证').waitFor()
-  await looked(counter, 'cases-receipt')
+  await checkPage(counter, 'cases-receipt')
   const [number = '', secret = ''] = await receipt.locator('b').allInnerTexts()
-  const home = await faces.open('/follow')
+  const home = await site.open('/follow')
   await home.getByLabel('办件编号').fill(number)
   await home.getByLabel('查询码').fill(secret.toLowerCase())
   await home.getByRole('button', { name: '查询' }).click()
   await home.getByRole('heading', { name: '已发证' }).waitFor()
   await expect.poll(() => home.getByText('金水河镇便民服务中心代办').count()).toBe(1)
-  await looked(home, 'services-follow')
+  await checkPage(home, 'services-follow')
   // What was issued at once is in the numbers of the office, and its number opens it.
   await counter.goto(new URL('/console/cases', counter.url()).href)
   const done = counter.getByRole('link', { name: /^本月办结/ })
   await done.click()
   await counter.getByRole('row', { name: /盘阿婆 老年人优待证/ }).waitFor()
   expect(await counter.getByRole('grid').getByRole('row').count()).toBe(1 + Number(/\d+/.exec(await done.innerText())))
-  await looked(counter, 'cases-counted')
+  await checkPage(counter, 'cases-counted')
 })

@@ -8,12 +8,12 @@ import type axe from 'axe-core'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { expect, inject } from 'vitest'
 import { demoId } from '#modules/directory/organisations'
-import { clockAhead, dateAhead, type House, readConfig } from '#platform'
+import { clockAhead, dateAhead, type App, readConfig } from '#platform'
 import { openWitness } from '#witness'
-import { serveFaces } from '../../server/staticPages.ts'
+import { servePages } from '../../server/staticPages.ts'
 import { openYigongli } from '../../server/open.ts'
 import { asFiles, databaseUrl, onServer } from '../../server/test/database.ts'
-import { doWhole } from '../../server/test/passTime.ts'
+import { runJobToEnd } from '../../server/test/passTime.ts'
 import { type Age, launch } from './browser.ts'
 
 /** Pictures of every page, kept by a run with PICTURES=1: they cost a minute. */
@@ -32,11 +32,11 @@ export interface Look {
   theme?: 'light' | 'dark'
 }
 
-export interface Faces {
+export interface TestSite {
   url: string
   /** The database, for its owner. */
   databaseUrl: string
-  house: House
+  app: App
   browser: Browser
   /** A page on a device of its own. */
   open(path: string, look?: Look, before?: (device: BrowserContext) => Promise<void>): Promise<Page>
@@ -65,13 +65,13 @@ const remindEarly = `
   update duties.outlook set look_again_on = '2000-01-01' where organisation_id = '${demoId('branch', '隔界村')}'`
 
 /** Opens the house with the demo, its worker running. Call it in `beforeAll`, and `close` in `afterAll`. */
-export async function openFaces({
+export async function createTestSite({
   age = 'today',
   offline = false,
   ownClock = false,
   cameras = false,
   dutyDue = false,
-}: Story = {}): Promise<Faces> {
+}: Story = {}): Promise<TestSite> {
   const admin = inject('adminUrl')
   const { template, keyFile, dist } = inject('demo')
   const name = `faces_${randomBytes(6).toString('hex')}`
@@ -79,19 +79,19 @@ export async function openFaces({
   if (dutyDue) await onServer(databaseUrl(admin, name), remindEarly)
   const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-faces-'))
   const witness = await openWitness({ folder: join(dataDir, 'witness'), host: '127.0.0.1', port: 0 })
-  const house = await openYigongli(
+  const app = await openYigongli(
     readConfig({ DATA_DIR: dataDir, MEMORY_DIR: dataDir, KEY_FILE: keyFile, DEMO: '1', LOG_LEVEL: 'error' }),
     databaseUrl(admin, name),
     () => witness,
   )
-  if (dutyDue) await doWhole(house, 'duties.turnTheDay')
-  await serveFaces(house.app, dist)
-  await house.startWorker(!ownClock)
-  const url = await house.app.listen({ port: 0, host: '127.0.0.1' })
+  if (dutyDue) await runJobToEnd(app, 'duties.turnTheDay')
+  await servePages(app.http, dist)
+  await app.startWorker(!ownClock)
+  const url = await app.http.listen({ port: 0, host: '127.0.0.1' })
   const browser = await launch(cameras ? ['--use-fake-device-for-media-stream=fps=15', '--use-fake-ui-for-media-stream'] : [], age)
   const contexts: BrowserContext[] = []
   const refused = new Set<string>()
-  const open: Faces['open'] = async (path, { size = 'phone', theme = 'light' } = {}, before) => {
+  const open: TestSite['open'] = async (path, { size = 'phone', theme = 'light' } = {}, before) => {
     const context = await browser.newContext({
       viewport: sizes[size],
       colorScheme: theme,
@@ -104,7 +104,7 @@ export async function openFaces({
     // On a machine that others use too a page may take its time: only what never comes has failed.
     context.setDefaultTimeout(90_000)
     await tellRefused(context, (what) => refused.add(what))
-    await tellTime(context)
+    await syncClock(context)
     await waitForBusyButtons(context)
     await before?.(context)
     const page = await context.newPage()
@@ -114,7 +114,7 @@ export async function openFaces({
   return {
     url,
     databaseUrl: databaseUrl(admin, name),
-    house,
+    app,
     browser,
     open,
     async openAs(person, path, look) {
@@ -126,7 +126,7 @@ export async function openFaces({
     async close() {
       await Promise.all(contexts.map((context) => context.close()))
       await browser.close()
-      await house.close()
+      await app.close()
       await witness.close()
       await onServer(admin, `drop database if exists ${name} with (force)`)
       await rm(dataDir, { recursive: true, force: true })
@@ -155,7 +155,7 @@ export const waitForBusyButtons = (context: BrowserContext) =>
   })
 
 /** Pages opened from now on show the time that the house shows. */
-export async function tellTime(context: BrowserContext): Promise<void> {
+export async function syncClock(context: BrowserContext): Promise<void> {
   if (clockAhead() !== 0) await context.addInitScript(`globalThis.Date = (${dateAhead.toString()})(Date, () => ${clockAhead()})`)
 }
 
@@ -166,7 +166,7 @@ export const settled = (page: Page) => expect.poll(() => page.locator('[data-sta
  * Keeps a picture of the page, for people to look at, when asked to (PICTURES=1); those of the old browser are called `old-…`.
  * @param name file name without ending, for example `mobile-home-dark`
  */
-export async function keepPicture(page: Page, name: string): Promise<void> {
+export async function saveScreenshot(page: Page, name: string): Promise<void> {
   if ((process.env['PICTURES'] ?? '') === '') return
   const age = page.context().browser()?.version().startsWith('92.') === true ? 'old-' : ''
   await mkdir(pictures, { recursive: true })
@@ -195,7 +195,7 @@ const arrived = (page: Page) =>
   })
 
 /** What stands in the way of people with a disability, one line each; empty is what is wanted. */
-export async function barriers(page: Page, what: Asked = 'all'): Promise<string[]> {
+export async function a11yViolations(page: Page, what: Asked = 'all'): Promise<string[]> {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axeSource)
   await arrived(page)
   const { violations } = await page.evaluate(
@@ -209,13 +209,13 @@ export async function barriers(page: Page, what: Asked = 'all'): Promise<string[
  * The page in light and in dark, without loading it again: no barrier in either, and a picture of each.
  * @param name of the pictures, without ending
  */
-export async function inBothThemes(page: Page, name: string): Promise<void> {
+export async function checkBothThemes(page: Page, name: string): Promise<void> {
   await settled(page)
-  expect.soft((await barriers(page)).join('\n'), name).toBe('')
-  await keepPicture(page, `${name}-light`)
+  expect.soft((await a11yViolations(page)).join('\n'), name).toBe('')
+  await saveScreenshot(page, `${name}-light`)
   await page.emulateMedia({ colorScheme: 'dark' })
-  expect.soft((await barriers(page, 'colours')).join('\n'), `${name}, dark`).toBe('')
-  await keepPicture(page, `${name}-dark`)
+  expect.soft((await a11yViolations(page, 'colours')).join('\n'), `${name}, dark`).toBe('')
+  await saveScreenshot(page, `${name}-dark`)
   await page.emulateMedia({ colorScheme: 'light' })
 }
 
@@ -234,9 +234,9 @@ export async function toPage(page: Page, name: string): Promise<void> {
 }
 
 /** A page is read by everybody and fits: nothing in the way, nothing wider than the screen, and a picture of it kept. */
-export async function looked(page: Page, name: string): Promise<void> {
+export async function checkPage(page: Page, name: string): Promise<void> {
   await settled(page)
-  expect(await barriers(page), name).toEqual([])
+  expect(await a11yViolations(page), name).toEqual([])
   expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth), name).toBeLessThanOrEqual(0)
-  await keepPicture(page, name)
+  await saveScreenshot(page, name)
 }

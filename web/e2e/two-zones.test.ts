@@ -31,7 +31,7 @@ test('the zones are paired, and the roster goes in', chapter, async () => {
       delete from exchange.roster_due d using organisations.organisation o
       where o.id = d.organisation_id and not ${new Scope(outer.township.path).covers(sql`o.path`)}`),
   )
-  await sendRosters(outer.house)
+  await sendRosters(outer.app)
   await byDisc(zones, 'extranet')
   const desk = await inner.open(await inner.named('陈思远', 'PERSONNEL_OFFICER'), '/console', { size: 'console' })
   await seeOnRoster(desk, outer.village.id, '盘文亮')

@@ -12,9 +12,9 @@ import sharp from 'sharp'
 import { afterAll, beforeAll, expect, inject, test } from 'vitest'
 import { openTrust, outcomes, qrLevel, verify } from '#pass'
 import { content, later, now, scenes, trustBytes } from '#pass/example'
-import { serveFaces } from '../../server/staticPages.ts'
+import { servePages } from '../../server/staticPages.ts'
 import { launch } from './browser.ts'
-import { barriers, keepPicture } from './testSite.ts'
+import { a11yViolations, saveScreenshot } from './testSite.ts'
 
 let app: FastifyInstance
 let url: string
@@ -34,7 +34,7 @@ beforeAll(async () => {
     return reply.header('cache-control', 'no-cache').type('application/cbor').send(Buffer.from(trust))
   })
   // What a page of ours never asks here would be answered with 404, and the story would see it.
-  await serveFaces(app, inject('demo').dist)
+  await servePages(app, inject('demo').dist)
   url = await app.listen({ port: 0, host: '127.0.0.1' })
   folder = await mkdtemp(join(tmpdir(), 'yigongli-film-'))
   const film = join(folder, 'film.mjpeg')
@@ -100,8 +100,8 @@ async function check(page: Page, text: string): Promise<string> {
 
 test('every outcome is shown with its title, sentence and what to do, and is within reach of everybody', async () => {
   const page = await open()
-  await keepPicture(page, 'verify-idle')
-  expect(await barriers(page)).toEqual([])
+  await saveScreenshot(page, 'verify-idle')
+  expect(await a11yViolations(page)).toEqual([])
   const opened = await openTrust(trust)
   for (const outcome of outcomes) {
     const scene = all.find((each) => each.outcome === outcome)
@@ -111,8 +111,8 @@ test('every outcome is shown with its title, sentence and what to do, and is wit
     for (const { zh } of [title, sentence, next]) expect(said).toContain(zh)
     expect(said.includes('王*明')).toBe(pass !== null)
     expect(said).not.toContain('王小明')
-    await keepPicture(page, `verify-${outcome.toLowerCase()}`)
-    expect(await barriers(page)).toEqual([])
+    await saveScreenshot(page, `verify-${outcome.toLowerCase()}`)
+    expect(await a11yViolations(page)).toEqual([])
     await page.getByRole('button', { name: '清除，核对下一个' }).click()
     await page.locator('.verdict-card').waitFor({ state: 'detached' })
   }
@@ -125,20 +125,20 @@ test('dark, large, English, and at a counter', async () => {
   ] as const) {
     const page = await open(look)
     expect(await check(page, textOf('VALID'))).toBe('VALID')
-    await keepPicture(page, `verify-${name}`)
-    expect(await barriers(page)).toEqual([])
+    await saveScreenshot(page, `verify-${name}`)
+    expect(await a11yViolations(page)).toEqual([])
     await page.context().close()
   }
   const page = await open()
   await page.getByRole('button', { name: '大字' }).click()
   expect(await check(page, textOf('COPY'))).toBe('COPY')
-  await keepPicture(page, 'verify-elder')
-  expect(await barriers(page)).toEqual([])
+  await saveScreenshot(page, 'verify-elder')
+  expect(await a11yViolations(page)).toEqual([])
   expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
   await page.getByRole('button', { name: '标准字' }).click()
   await page.getByRole('button', { name: 'English' }).click()
   await page.getByRole('heading', { name: 'Show it on the phone' }).waitFor()
-  await keepPicture(page, 'verify-english')
+  await saveScreenshot(page, 'verify-english')
   await page.setViewportSize({ width: 320, height: 640 })
   expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
 })
@@ -147,8 +147,8 @@ test('the camera reads a code by itself, and its light goes out when it is turne
   const page = await open()
   await page.getByRole('button', { name: '打开摄像头扫码' }).click()
   await page.locator('.verdict-card[data-outcome=VALID]').waitFor({ timeout: 30_000 })
-  await keepPicture(page, 'verify-camera')
-  expect(await barriers(page)).toEqual([])
+  await saveScreenshot(page, 'verify-camera')
+  expect(await a11yViolations(page)).toEqual([])
   await page.getByRole('button', { name: '关掉摄像头' }).click()
   await page.locator('video').waitFor({ state: 'detached' })
 })
@@ -194,8 +194,8 @@ test('once opened it works without a network, says how old the lists are, and re
   await away.getByText('现在没有网络，按这份名单核对').waitFor()
   expect(await check(away, textOf('VALID_PAPER'))).toBe('VALID_PAPER')
   expect(await check(away, textOf('PROOF_OLD'))).toBe('PROOF_OLD')
-  await keepPicture(away, 'verify-offline')
-  expect(await barriers(away)).toEqual([])
+  await saveScreenshot(away, 'verify-offline')
+  expect(await a11yViolations(away)).toEqual([])
 
   // Five days later, still without a network: valid as far as this list knows, and it says so.
   const later5 = await open({ at: later(5 * 86_400) }, context)

@@ -4,12 +4,12 @@
  */
 import { FolderOpenOutlined, SwapOutlined, TeamOutlined } from '@ant-design/icons'
 import { addArea, addPage, keepPages } from '../console/frame/added.ts'
-import { addWords } from '../shared/i18n.ts'
+import { addTranslations } from '../shared/i18n.ts'
 
 const byName = (files: Record<string, object>) =>
   Object.fromEntries(Object.entries(files).map(([path, words]) => [path.replace(/^.*\/|\.json$/g, ''), words]))
 
-addWords(
+addTranslations(
   byName(import.meta.glob<object>('./words/zh/*.json', { eager: true, import: 'default' })),
   byName(import.meta.glob<object>('./words/en/*.json', { eager: true, import: 'default' })),
 )

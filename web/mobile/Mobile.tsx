@@ -3,7 +3,7 @@ import { type ComponentType, lazy, Suspense, useEffect } from 'react'
 import { Route, Switch } from 'wouter'
 import { isOffice } from '#contract/roles'
 import { DemoBanner } from '../shared/DemoBanner.tsx'
-import { isKiosk, kept } from '../shared/device.ts'
+import { isKiosk, loadLocal } from '../shared/device.ts'
 import { LocalRules } from '../shared/localRules.ts'
 import { InPostAt, type Post, SessionGate, useSession } from '../shared/session.tsx'
 import { Loading } from '../shared/states.tsx'
@@ -11,7 +11,7 @@ import { Home } from './home/Home.tsx'
 import { MyReports } from './home/MyReports.tsx'
 import type { GatheringPath } from './party-life/meetings/meeting/gathering.ts'
 import { Missing } from './ui/Missing.tsx'
-import { TruthLine } from './portal/sync/SyncStatusBar.tsx'
+import { SyncStatusBar } from './portal/sync/SyncStatusBar.tsx'
 import './mobile.css'
 
 // Pages of one area come in one file when the first of them is opened: where the signal is weak, each file more is a wait.
@@ -159,7 +159,7 @@ const hasWork = (post: Post) => post.role === 'BRANCH_SECRETARY' || post.role ==
 
 export function Mobile() {
   // What waits on this phone is sent whichever page is open.
-  useEffect(() => void (kept('reports') !== null && reports().catch(() => {})), [])
+  useEffect(() => void (loadLocal('reports') !== null && reports().catch(() => {})), [])
   return (
     <Suspense fallback={<Loading />}>
       <Switch>
@@ -194,7 +194,7 @@ function Inside() {
     <SessionGate face="mobile" prefers={hasWork} outside={<MyReports />}>
       <DemoBanner />
       <LocalRules />
-      {!isKiosk && <TruthLine />}
+      {!isKiosk && <SyncStatusBar />}
       <Suspense fallback={<Loading />}>
         <Switch>
           <Route path="/" component={Home} />

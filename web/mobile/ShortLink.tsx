@@ -2,15 +2,15 @@
 import { type FormEvent, useState } from 'react'
 import { openSmsLink } from '#contract/administration/sms'
 import { phoneIn } from '../shared/digits.ts'
-import { addWords, useT } from '../shared/i18n.ts'
+import { addTranslations, useT } from '../shared/i18n.ts'
 import en from '../shared/administration/sms/i18n/shortLink.en.json'
 import zh from '../shared/administration/sms/i18n/shortLink.zh.json'
 import { useAction } from '../shared/query.ts'
 import { Fields } from './ui/Fields.tsx'
 import { Page } from './ui/Page.tsx'
-import { Wrong } from './ui/Wrong.tsx'
+import { ErrorMessage } from './ui/Wrong.tsx'
 
-addWords({ shortLink: zh }, { shortLink: en })
+addTranslations({ shortLink: zh }, { shortLink: en })
 
 export function ShortLink() {
   const t = useT()
@@ -33,7 +33,7 @@ export function ShortLink() {
           value={values}
           change={(part) => setValues({ ...values, ...part })}
         />
-        <Wrong problem={problem} />
+        <ErrorMessage problem={problem} />
         <button type="submit" className="button wide" disabled={busy}>
           {t('shortLink.open')}
         </button>

@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import { setLanguage, useLanguage, useSay, useT } from '../shared/i18n.ts'
+import { setLanguage, useLanguage, useLocalize, useT } from '../shared/i18n.ts'
 import { chooseTheme, useTheme } from '../shared/appearance.ts'
 import { useSession } from '../shared/session.tsx'
 import { useGo } from './steer/Way.tsx'
@@ -48,12 +48,12 @@ function Switches() {
 /** Who looks at the screen, in which post; a choice when there are several. */
 function PostChoice() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const go = useGo()
   const label = useId()
   const session = useSession()
   const { me, post } = session
-  const nameOf = (one: NonNullable<typeof post>) => `${one.organisationName} · ${say(one.roleName)}`
+  const nameOf = (one: NonNullable<typeof post>) => `${one.organisationName} · ${localize(one.roleName)}`
   if (post === null || me.posts.length === 1) return <span>{post === null ? me.name : `${me.name} · ${nameOf(post)}`}</span>
   return (
     <span className="switches-post">

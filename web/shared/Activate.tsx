@@ -3,12 +3,12 @@ import { type FormEvent, useId, useState } from 'react'
 import { activate } from '#contract/administration/activation'
 import { deviceId } from './device.ts'
 import { phoneIn } from './digits.ts'
-import { addWords, useT } from './i18n.ts'
+import { addTranslations, useT } from './i18n.ts'
 import en from './administration/activation/i18n/activate.en.json'
 import zh from './administration/activation/i18n/activate.zh.json'
 import { useAction } from './query.ts'
 
-addWords({ activate: zh }, { activate: en })
+addTranslations({ activate: zh }, { activate: en })
 
 interface ActivateProps {
   initialPhone: string

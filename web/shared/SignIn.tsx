@@ -5,14 +5,14 @@ import { Logo } from './branding.tsx'
 import { Problem } from './client.ts'
 import { phoneIn } from './digits.ts'
 import { deviceId } from './device.ts'
-import { addWords, setLanguage, useLanguage, useT } from './i18n.ts'
+import { addTranslations, setLanguage, useLanguage, useT } from './i18n.ts'
 import en from './portal/identity/i18n/signIn.en.json'
 import zh from './portal/identity/i18n/signIn.zh.json'
-import { chooseElder, useElder } from './appearance.ts'
+import { chooseElder, useLargeText } from './appearance.ts'
 import { useAction, useOperation } from './query.ts'
 import './sign-in.css'
 
-addWords({ signIn: zh }, { signIn: en })
+addTranslations({ signIn: zh }, { signIn: en })
 
 const Activate = lazy(async () => ({ default: (await import('./Activate.tsx')).Activate }))
 
@@ -50,7 +50,7 @@ function deviceName(): string {
 export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) {
   const t = useT()
   const language = useLanguage()
-  const elder = useElder()
+  const elder = useLargeText()
   const [phone, setPhone] = useState('')
   const [secret, setSecret] = useState('')
   const here = useOperation(listDemoPeople, {}).data

@@ -1,6 +1,6 @@
 /** Light or dark, and elder mode: chosen once, remembered on this device, set on the page before it is drawn. */
 import { useSyncExternalStore } from 'react'
-import { keep, kept } from './device.ts'
+import { saveLocal, loadLocal } from './device.ts'
 
 export type Theme = 'light' | 'dark'
 export type ThemeChoice = Theme | 'system'
@@ -12,14 +12,14 @@ const systemIsDark = () => matchMedia('(prefers-color-scheme: dark)').matches
 let unchosen: ThemeChoice = 'system'
 
 const choice = (): ThemeChoice => {
-  const remembered = kept('theme')
+  const remembered = loadLocal('theme')
   return remembered === 'light' || remembered === 'dark' ? remembered : unchosen
 }
 const theme = (): Theme => {
   const chosen = choice()
   return chosen === 'system' ? (systemIsDark() ? 'dark' : 'light') : chosen
 }
-const elder = () => kept('elder') === 'yes'
+const elder = () => loadLocal('elder') === 'yes'
 
 function apply(): void {
   const root = document.documentElement
@@ -37,12 +37,12 @@ export function startLooks(ifUnchosen: ThemeChoice = 'system'): void {
 }
 
 export function chooseTheme(to: ThemeChoice): void {
-  keep('theme', to === 'system' ? null : to)
+  saveLocal('theme', to === 'system' ? null : to)
   apply()
 }
 
 export function chooseElder(on: boolean): void {
-  keep('elder', on ? 'yes' : null)
+  saveLocal('elder', on ? 'yes' : null)
   apply()
 }
 
@@ -56,4 +56,4 @@ export const useTheme = (): Theme => useSyncExternalStore(subscribe, theme)
 /** What was chosen; `system` follows the device. */
 export const useThemeChoice = (): ThemeChoice => useSyncExternalStore(subscribe, choice)
 /** Is elder mode on? */
-export const useElder = (): boolean => useSyncExternalStore(subscribe, elder)
+export const useLargeText = (): boolean => useSyncExternalStore(subscribe, elder)

@@ -2,8 +2,8 @@
 import { useSyncExternalStore } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { getBranding, getLogo, getManifest } from '#contract/administration/setup'
-import { addressOf, callAsNobody } from './client.ts'
-import { keep, kept } from './device.ts'
+import { addressOf, callAnonymously } from './client.ts'
+import { saveLocal, loadLocal } from './device.ts'
 import { setAppName } from './i18n.ts'
 
 type Branding = ReturnsOf<typeof getBranding>
@@ -32,15 +32,15 @@ function apply(branding: Branding): void {
 
 /** Reads the branding from the server; without a network the stored one stays. */
 export async function refreshBranding(): Promise<void> {
-  const branding = await callAsNobody(getBranding, {}).catch(() => undefined)
+  const branding = await callAnonymously(getBranding, {}).catch(() => undefined)
   if (branding === undefined) return
-  keep('branding', JSON.stringify(branding))
+  saveLocal('branding', JSON.stringify(branding))
   apply(branding)
 }
 
 /** Call once when an app starts. */
 export function startBranding(): void {
-  const stored = kept('branding')
+  const stored = loadLocal('branding')
   if (stored !== null) apply(JSON.parse(stored) as Branding)
   void refreshBranding()
 }

@@ -2,8 +2,8 @@
 import type { z } from 'zod'
 import { nodeHeader } from '#contract/node'
 import type { Operation, ReturnsOf } from '#contract/operation'
-import { deviceId, kept } from './device.ts'
-import { currentLanguage, word } from './i18n.ts'
+import { deviceId, loadLocal } from './device.ts'
+import { currentLanguage, translate } from './i18n.ts'
 
 /** What an operation takes; a part it does not declare is not asked for. */
 export type Input<O> =
@@ -208,7 +208,7 @@ export function travelIn(postId: string | undefined): void {
 }
 
 /** The post in which what is asked travels: the chosen one, or the one a page has to be asked in. */
-export const postInUse = (): string | null => held ?? kept('post')
+export const postInUse = (): string | null => held ?? loadLocal('post')
 
 /** Who asks, in which post, on which device and in which language. */
 export function callerNow(inPost = postInUse()): Record<string, string> {
@@ -245,7 +245,7 @@ async function ask<O extends Operation, T>(
   } catch (error) {
     if ((error as Error).name === 'AbortError') throw error
     tell(undefined)
-    throw new Problem('OFFLINE', 0, word('shared.notReached'))
+    throw new Problem('OFFLINE', 0, translate('shared.notReached'))
   }
   if (heard !== undefined) tell(heard)
   if (!(said instanceof Problem)) return said
@@ -257,7 +257,7 @@ async function ask<O extends Operation, T>(
 /**
  * Calls an operation as nobody: without cookie, device or post, so that the platform cannot tell who asks. @throws Problem
  */
-export async function callAsNobody<O extends Operation>(operation: O, input: Input<O>): Promise<ReturnsOf<O>> {
+export async function callAnonymously<O extends Operation>(operation: O, input: Input<O>): Promise<ReturnsOf<O>> {
   const { body, ...where } = input as AnyInput
   const answer = await fetch(addressOf(operation, where), {
     method: operation.method,
@@ -266,7 +266,7 @@ export async function callAsNobody<O extends Operation>(operation: O, input: Inp
     headers: { 'accept-language': currentLanguage(), ...(body === undefined ? {} : { 'content-type': 'application/json' }) },
     body: body === undefined ? null : JSON.stringify(body),
   }).catch(() => {
-    throw new Problem('OFFLINE', 0, word('shared.notReached'))
+    throw new Problem('OFFLINE', 0, translate('shared.notReached'))
   })
   if (!answer.ok) throw await problemOf(answer)
   return (await answer.json()) as ReturnsOf<O>
@@ -277,6 +277,6 @@ async function problemOf(answer: Response): Promise<Problem> {
     const said = (await answer.json()) as { code: string; title: string; fields?: { path: string; message: string }[] }
     return new Problem(said.code, answer.status, said.title, said.fields ?? [])
   } catch {
-    return new Problem('OFFLINE', answer.status, word('shared.notReached'))
+    return new Problem('OFFLINE', answer.status, translate('shared.notReached'))
   }
 }

@@ -26,7 +26,7 @@ export const isKiosk = typeof location !== 'undefined' && location.pathname.star
 const forThisVisit = new Map<Kept, string | null>([['elder', 'yes']])
 
 /** What was kept, or null; a browser that keeps nothing (private mode) answers null. */
-export function kept(what: Kept): string | null {
+export function loadLocal(what: Kept): string | null {
   try {
     return isKiosk ? (forThisVisit.get(what) ?? null) : localStorage.getItem(nameOf(what))
   } catch {
@@ -37,7 +37,7 @@ export function kept(what: Kept): string | null {
 /** Called when the device becomes somebody else's, or nobody's. */
 export const ofAccount = new Set<() => void>()
 
-export function keep(what: Kept, value: string | null): void {
+export function saveLocal(what: Kept, value: string | null): void {
   try {
     if (isKiosk) forThisVisit.set(what, value)
     else if (value === null) localStorage.removeItem(nameOf(what))
@@ -52,8 +52,8 @@ let id: string | undefined
 
 /** The id of this device, made once; a session works on this device only. */
 export function deviceId(): string {
-  id ??= kept('device') ?? newId()
-  keep('device', id)
+  id ??= loadLocal('device') ?? newId()
+  saveLocal('device', id)
   return id
 }
 

@@ -1,15 +1,15 @@
 /** Words of the interface: Chinese first, English complete. English is fetched only by those who read it. */
 import { useSyncExternalStore } from 'react'
 import type { Words as Word } from '#contract/vocabulary'
-import { keep, kept } from './device.ts'
+import { saveLocal, loadLocal } from './device.ts'
 
 export type Language = 'zh' | 'en'
 /** Words by name space: `shared`, and the one of the face. */
-export type Words = Record<string, object>
+export type Translations = Record<string, object>
 
 const listeners = new Set<() => void>()
-let language: Language = kept('language') === 'en' ? 'en' : 'zh'
-let fetchEnglish: () => Promise<Words> = () => Promise.resolve({})
+let language: Language = loadLocal('language') === 'en' ? 'en' : 'zh'
+let fetchEnglish: () => Promise<Translations> = () => Promise.resolve({})
 /** Each text by its whole key: `screen.title`. */
 const texts = { zh: new Map<string, string>(), en: new Map<string, string>() }
 let hasEnglish = false
@@ -25,14 +25,14 @@ function learn(spoken: Language, words: object, prefix = ''): void {
 export const currentLanguage = (): Language => language
 
 /** Starts the words of a face. Call it once, before the first page is drawn. */
-export async function startWords(zh: Words, english: () => Promise<Words>): Promise<void> {
+export async function startWords(zh: Translations, english: () => Promise<Translations>): Promise<void> {
   fetchEnglish = english
   learn('zh', zh)
   await setLanguage(language)
 }
 
 /** Words that come with their pages. */
-export function addWords(zh: Words, en: Words): void {
+export function addTranslations(zh: Translations, en: Translations): void {
   learn('zh', zh)
   learn('en', en)
 }
@@ -47,7 +47,7 @@ export async function setLanguage(to: Language): Promise<void> {
     hasEnglish = true
   }
   language = to
-  keep('language', to)
+  saveLocal('language', to)
   document.documentElement.lang = to === 'zh' ? 'zh-CN' : 'en'
   for (const listener of listeners) listener()
 }
@@ -79,17 +79,17 @@ function textOf(key: string, values: Record<string, unknown>): string {
 }
 
 /** A word outside a component: of the pages by its key, or of a vocabulary by its value. */
-export const word = (which: string | Word, values: Record<string, unknown> = {}): string =>
+export const translate = (which: string | Word, values: Record<string, unknown> = {}): string =>
   typeof which === 'string' ? textOf(which, values) : which[language]
 
 /** The words: `t('screen.title')`, `t('screen.fresh', { seconds })`, `t(leaveReasons.words[reason])`. */
-export function useT(): typeof word {
+export function useT(): typeof translate {
   useSyncExternalStore(subscribe, () => `${language} ${appName ?? ''}`)
-  return word
+  return translate
 }
 
 /** A sentence of the platform in the reader's language. */
-export function useSay(): (sentence: { zh: string; en: string }) => string {
+export function useLocalize(): (sentence: { zh: string; en: string }) => string {
   const spoken = useLanguage()
   return (sentence) => sentence[spoken]
 }

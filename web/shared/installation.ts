@@ -5,7 +5,7 @@ import type { Operation, ReturnsOf } from '#contract/operation'
 import { getRegion } from '#contract/directory/provisions'
 import { setEnteredSchedules } from '#rules'
 import { addressOf } from './client.ts'
-import { keep, kept } from './device.ts'
+import { saveLocal, loadLocal } from './device.ts'
 
 /** The last answer of a public operation, kept in local storage. @param onValue runs before subscribers hear of a new value */
 function stored<O extends Operation>(name: 'region' | 'holidays', operation: O, onValue?: (value: ReturnsOf<O>) => void) {
@@ -18,16 +18,16 @@ function stored<O extends Operation>(name: 'region' | 'holidays', operation: O, 
     if (next === null || next === json) return
     value = JSON.parse(next) as ReturnsOf<O>
     json = next
-    keep(name, next)
+    saveLocal(name, next)
     onValue?.(value)
     for (const listener of listeners) listener()
   }
 
   async function load(): Promise<void> {
     try {
-      if (json === null) set(kept(name))
+      if (json === null) set(loadLocal(name))
     } catch {
-      keep(name, null)
+      saveLocal(name, null)
     }
     // Not through `call`, which gives the device an id and so makes the next start look for a session.
     const answer = await fetch(addressOf(operation, {}))

@@ -2,12 +2,12 @@
 import type { z } from 'zod'
 import { followHappenings, type Happening } from '#contract/portal/overview'
 import { addressOf } from './client.ts'
-import { deviceId, kept } from './device.ts'
+import { deviceId, loadLocal } from './device.ts'
 
 /** Calls `listener` for each event until stopped. @returns how to stop */
 export function follow(organisationId: string, listener: (happening: z.output<typeof Happening>) => void): () => void {
   // An EventSource can set no headers, so device and post stand in the address.
-  const address = addressOf(followHappenings, { params: { organisationId }, query: { device: deviceId(), post: kept('post') } })
+  const address = addressOf(followHappenings, { params: { organisationId }, query: { device: deviceId(), post: loadLocal('post') } })
   let source: EventSource
   let timer: ReturnType<typeof setTimeout> | undefined
   const open = () => {

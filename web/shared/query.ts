@@ -75,7 +75,7 @@ const together = <Answer>({ pages }: { pages: Answer[] }): Pages<Answer> => ({
 })
 
 /** The answer of an operation that gives pages: all rows read so far, and `fetchNextPage`. `input` is without the cursor. */
-export function usePages<O extends Operation>(
+export function usePagedOperation<O extends Operation>(
   operation: O,
   input: Input<O>,
   options: Pick<ReadOptions, 'enabled' | 'refetchInterval' | 'staleTime'> = {},
@@ -94,10 +94,10 @@ export function usePages<O extends Operation>(
 }
 
 /** Doing something. `run` answers or throws the Problem, which also stands in `problem`; afterwards everything shown is read again. */
-export const useAction = <O extends Operation>(operation: O) => useWork<Input<O>, ReturnsOf<O>>((input) => call(operation, input))
+export const useAction = <O extends Operation>(operation: O) => useAsyncAction<Input<O>, ReturnsOf<O>>((input) => call(operation, input))
 
 /** Doing something that takes more than one call, in the same way. @param work throws only a Problem */
-export function useWork<In, Out>(work: (input: In) => Promise<Out>) {
+export function useAsyncAction<In, Out>(work: (input: In) => Promise<Out>) {
   const queries = useQueryClient()
   const { mutateAsync, isPending, error, reset } = useMutation<Out, Problem, In, () => void>({
     mutationFn: work,

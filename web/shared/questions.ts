@@ -1,7 +1,7 @@
 /** What a form asks, as data. Each face draws it with its own fields, so that a question is written once for phone and console. */
 import { type ReactElement, type ReactNode, useState } from 'react'
 import type { Vocabulary } from '#contract/vocabulary'
-import { word } from './i18n.ts'
+import { translate } from './i18n.ts'
 
 /** Options and what each is called; a vocabulary brings its own words. */
 export type Named<Value extends string = string> =
@@ -9,7 +9,7 @@ export type Named<Value extends string = string> =
   | { options: Vocabulary<Value>; nameOf?: never }
 
 export const nameIn = <Value extends string>(named: Named<Value>, value: Value): string =>
-  named.nameOf === undefined ? word(named.options.words[value]) : named.nameOf(value)
+  named.nameOf === undefined ? translate(named.options.words[value]) : named.nameOf(value)
 
 export type Question<Value> = {
   label: string
@@ -50,7 +50,7 @@ export type Questions<Value> = { readonly [Name in keyof Value]?: Question<Value
 
 /** What is wrong with an answer. That nothing was chosen is said here: the platform would speak of ids. */
 export const wrongWith = <Value>({ type }: Question<Value>, answer: unknown, said: string | undefined): string | undefined =>
-  said !== undefined && type === 'one of' && answer === '' ? word('shared.record.choose') : said
+  said !== undefined && type === 'one of' && answer === '' ? translate('shared.record.choose') : said
 
 /** Where the platform says what is wrong with the answers. */
 export const pathsOf = (asks: object): string[] =>

@@ -6,7 +6,7 @@ import { isOffice } from '#contract/roles'
 import { type QueryClient, useQueryClient } from '@tanstack/react-query'
 import { Logo } from './branding.tsx'
 import { forgetHere, onSignedOut, type Problem, travelIn, waitingHere } from './client.ts'
-import { keep, kept } from './device.ts'
+import { saveLocal, loadLocal } from './device.ts'
 import { useT } from './i18n.ts'
 import { askAhead, useAction, useOperation } from './query.ts'
 import { Leaving } from './Leaving.tsx'
@@ -67,14 +67,14 @@ export function InPostAt({ organisationId, children }: InPostAtProps) {
 
 /** An office given since this device last saw this person's posts: they begin in it, instead of looking for it. */
 function newOffice({ accountId, posts }: Me): Post | undefined {
-  const [knownOf, ...known] = (kept('posts') ?? '').split(' ')
+  const [knownOf, ...known] = (loadLocal('posts') ?? '').split(' ')
   const held = [accountId, ...posts.map(({ id }) => id)].join(' ')
-  if (held !== kept('posts')) keep('posts', held)
+  if (held !== loadLocal('posts')) saveLocal('posts', held)
   return knownOf === accountId ? posts.find(({ id, role }) => isOffice(role) && !known.includes(id)) : undefined
 }
 
 /** A session works on its device only: where no id was ever made, nobody is signed in and there is nothing to ask. */
-const mayBeSignedIn = () => kept('device') !== null
+const mayBeSignedIn = () => loadLocal('device') !== null
 
 /** Asks who is here while the page is still being put together. */
 export function lookWhoIsHere(queries: QueryClient): void {
@@ -97,12 +97,12 @@ export function SessionGate({ face, prefers, outside, children }: SessionGatePro
   const [warned, setWarned] = useState(false)
   /** They went by themselves; otherwise this device was signed out from elsewhere, and should say so. */
   const [left, setLeft] = useState(false)
-  const asked = useOperation(meOperation, {}, { enabled: !out })
+  const request = useOperation(meOperation, {}, { enabled: !out })
   const leaving = useAction(signOutOperation)
-  const [postId, setPostId] = useState(kept('post'))
+  const [postId, setPostId] = useState(loadLocal('post'))
   useEffect(() => onSignedOut(() => setOut(true)), [])
 
-  const me = asked.data
+  const me = request.data
   const given = me === undefined ? undefined : newOffice(me)
   if (given !== undefined) setPostId(given.id)
   const post =
@@ -114,11 +114,11 @@ export function SessionGate({ face, prefers, outside, children }: SessionGatePro
         me.posts[0] ??
         null)
   // What is asked next travels in this post, so it is kept before anything below is drawn.
-  if (me !== undefined && kept('post') !== (post?.id ?? null)) keep('post', post?.id ?? null)
+  if (me !== undefined && loadLocal('post') !== (post?.id ?? null)) saveLocal('post', post?.id ?? null)
 
   // A phone that is nobody's has its first page without a network too.
-  const isNobodys = face === 'mobile' && me === undefined && asked.error?.code === 'OFFLINE' && kept('account') === null
-  if (out || isNobodys || asked.error?.code === 'NOT_SIGNED_IN' || isLostPost(asked.error)) {
+  const isNobodys = face === 'mobile' && me === undefined && request.error?.code === 'OFFLINE' && loadLocal('account') === null
+  if (out || isNobodys || request.error?.code === 'NOT_SIGNED_IN' || isLostPost(request.error)) {
     return (
       <SignIn
         above={outside}
@@ -134,12 +134,12 @@ export function SessionGate({ face, prefers, outside, children }: SessionGatePro
     )
   }
   if (me === undefined)
-    return <Door>{asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />}</Door>
+    return <Door>{request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />}</Door>
   const session: Session = {
     me,
     post,
     choosePost(id) {
-      keep('post', id)
+      saveLocal('post', id)
       setPostId(id)
       void queries.resetQueries()
     },
@@ -187,13 +187,13 @@ async function leave(signOut: () => Promise<unknown>): Promise<boolean> {
   } catch {
     return false
   }
-  keep('post', null)
+  saveLocal('post', null)
   return true
 }
 
 /** The post remembered on this device is not this person's any more: forget it and sign in afresh. */
 function isLostPost(error: Problem | null): boolean {
   if (error?.code !== 'NOT_ALLOWED') return false
-  keep('post', null)
+  saveLocal('post', null)
   return true
 }

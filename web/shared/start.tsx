@@ -4,7 +4,7 @@ import { StrictMode, type ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
 import 'virtual:/tokens.css'
 import './faces.css'
-import { startWords, type Words } from './i18n.ts'
+import { startWords, type Translations } from './i18n.ts'
 import { refreshInstallation } from './installation.ts'
 import { startLooks, type ThemeChoice } from './appearance.ts'
 import { newQueryClient } from './query.ts'
@@ -15,8 +15,8 @@ interface Face {
   name: 'mobile' | 'console' | 'screen'
   /** Light or dark for those who have chosen nothing; by default as the system says. */
   unchosen?: ThemeChoice
-  zh: Words
-  english: () => Promise<Words>
+  zh: Translations
+  english: () => Promise<Translations>
   page: ReactNode
 }
 

@@ -3,7 +3,7 @@ import { listNotifications } from '#contract/portal/notifications'
 import { holds, isOffice, type Permission } from '#contract/roles'
 import { listMyTasks } from '#contract/portal/tasks'
 import { dayOf, momentAt, showUntil } from './dates.ts'
-import { useLanguage, useSay, useT } from './i18n.ts'
+import { useLanguage, useLocalize, useT } from './i18n.ts'
 import { useOperation } from './query.ts'
 import { useSession } from './session.tsx'
 
@@ -51,7 +51,7 @@ function daysLate(due: string, time = '23:59'): number | undefined {
 export function useTurns(fromRecords: readonly string[] = [], away?: string): Turn[] {
   const { me, post } = useSession()
   const notices = useOperation(listNotifications, whatWaits).data?.items ?? []
-  const say = useSay()
+  const localize = useLocalize()
   const t = useT()
   const language = useLanguage()
   const may = (permission: Permission) => post !== null && holds(post.role, permission)
@@ -70,24 +70,24 @@ export function useTurns(fromRecords: readonly string[] = [], away?: string): Tu
   return [
     ...tasks.map(({ key, kind, title, note, act, href, postId, due, time, grave }) => ({
       key,
-      title: say(title),
+      title: localize(title),
       note: [
-        due === null ? say(note) : say(note).replace(/[。.]$/, ''),
+        due === null ? localize(note) : localize(note).replace(/[。.]$/, ''),
         due === null ? '' : t('shared.turn.until', { day: showUntil(due, time, language) }),
       ]
         .filter((part) => part !== '')
         .join(' · '),
-      act: say(act),
+      act: localize(act),
       href: office && kind.startsWith('floating.') ? (away ?? href) : href,
       votes: ['reviews.VOTE', 'reviews.ON_PAPER', 'assessments.appraisal.vote', 'assessments.appraisal.again'].includes(kind),
       postId,
-      grave: grave && say(grave),
+      grave: grave && localize(grave),
       late: howLate(due === null ? undefined : daysLate(due, time)),
     })),
     ...asking.map(({ id, kind, title, body, href }) => ({
       key: id,
-      title: say(title),
-      note: say(body),
+      title: localize(title),
+      note: localize(body),
       act: t(acts[kind] ?? 'shared.turn.act'),
       href,
       votes: false,

@@ -11,7 +11,7 @@ import { Logo } from '../shared/branding.tsx'
 import { untilInWords } from '../shared/core/certificates/translations.ts'
 import { showDay } from '../shared/dates.ts'
 import { useLanguage, useT } from '../shared/i18n.ts'
-import { useElder } from '../shared/appearance.ts'
+import { useLargeText } from '../shared/appearance.ts'
 import { Judged, type Tone } from '../shared/party-life/floating/VerdictCard.tsx'
 import { Aloud } from './Aloud.tsx'
 import { Switches } from './Switches.tsx'
@@ -121,7 +121,7 @@ export function Certificate() {
 
 function Said({ outcome, content }: Found) {
   const t = useT()
-  const elder = useElder()
+  const elder = useLargeText()
   const language = useLanguage()
   const [title = '', sentence = '', next = ''] = ['title', 'sentence', 'next'].map((part) => t(`certificates.outcomes.${outcome}.${part}`))
   const day = (moment: Date) => showDay(moment.toISOString(), language)

@@ -1,10 +1,10 @@
 /** Large text, light or dark, language. */
 import { currentLanguage, setLanguage, useT } from '../shared/i18n.ts'
-import { chooseElder, chooseTheme, useElder, useTheme } from '../shared/appearance.ts'
+import { chooseElder, chooseTheme, useLargeText, useTheme } from '../shared/appearance.ts'
 
 export function Switches() {
   const t = useT()
-  const [elder, theme] = [useElder(), useTheme()]
+  const [elder, theme] = [useLargeText(), useTheme()]
   return (
     <nav className="switches" aria-label={t('verify.switches.label')}>
       <button type="button" className="text" onClick={() => chooseElder(!elder)}>

@@ -5,8 +5,8 @@
 import { useEffect, useRef, useState, type SubmitEvent } from 'react'
 import { type Verdict, verify } from '#pass'
 import { Logo } from '../shared/branding.tsx'
-import { useSay, useT } from '../shared/i18n.ts'
-import { useElder } from '../shared/appearance.ts'
+import { useLocalize, useT } from '../shared/i18n.ts'
+import { useLargeText } from '../shared/appearance.ts'
 import { useTrust } from '../shared/party-life/floating/trust.ts'
 import { VerdictCard } from '../shared/party-life/floating/VerdictCard.tsx'
 import { Aloud } from './Aloud.tsx'
@@ -21,8 +21,8 @@ const buzzes = { yes: [80], look: [60, 60, 60] } as const
 
 export function Verify() {
   const t = useT()
-  const say = useSay()
-  const elder = useElder()
+  const localize = useLocalize()
+  const elder = useLargeText()
   const kept = useTrust()
   const [verdict, setVerdict] = useState<Verdict | null>(null)
   const [scanning, setScanning] = useState(false)
@@ -148,7 +148,7 @@ export function Verify() {
               <button type="button" className="button outline" onClick={clear}>
                 {t('verify.clear')}
               </button>
-              {elder && <Aloud key={verdict.outcome} text={[verdict.title, verdict.sentence, verdict.next].map(say).join('\n')} />}
+              {elder && <Aloud key={verdict.outcome} text={[verdict.title, verdict.sentence, verdict.next].map(localize).join('\n')} />}
             </VerdictCard>
           )}
         </div>

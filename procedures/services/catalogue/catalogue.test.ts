@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { count, everywhere } from '#rules'
+import { count, nationalDefault } from '#rules'
 import { itemLevels, itemTypes, type Written } from '../item.ts'
 import { categories } from './categories.ts'
 import { examplesOf } from './examples.ts'
@@ -18,7 +18,7 @@ function ambiguous(pairs: readonly (readonly [key: string, thing: unknown])[]): 
 test('at least 150 items are written, in every category, type and level', () => {
   const used = (field: 'category' | 'type' | 'level') => new Set(writtenItems.map((item) => item[field]))
   expect(writtenItems.length).toBeGreaterThanOrEqual(150)
-  expect(categories).toHaveLength(count('SVC-CATALOGUE-YN', 'categories', everywhere))
+  expect(categories).toHaveLength(count('SVC-CATALOGUE-YN', 'categories', nationalDefault))
   expect(used('category')).toEqual(new Set(categories))
   expect(used('type')).toEqual(new Set(itemTypes))
   expect(used('level')).toEqual(new Set(itemLevels))
@@ -26,7 +26,7 @@ test('at least 150 items are written, in every category, type and level', () => 
 
 test('with the examples there are as many as in the province, each with a code and names of its own', () => {
   const distinct = (of: (item: Written) => string) => new Set(all.map(of)).size
-  expect(all).toHaveLength(count('SVC-CATALOGUE-YN', 'items', everywhere))
+  expect(all).toHaveLength(count('SVC-CATALOGUE-YN', 'items', nationalDefault))
   expect([distinct(({ code }) => code), distinct(({ name }) => name.zh), distinct(({ name }) => name.en)]).toEqual(
     Array(3).fill(all.length),
   )

@@ -1,5 +1,5 @@
 /** The short form in which the items of this folder are written. Papers, situations and questions are only named, so a key means one thing everywhere. */
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 import type { Limit, Matter, Paper, Written } from '../item.ts'
 import type { categories } from './categories.ts'
 import { brought, held } from './papers.ts'
@@ -37,7 +37,7 @@ export const usual = workingDays(20)
 export const byHand = ['STATION', 'WINDOW', 'POST'] as const
 
 const papers: Readonly<Record<PaperKey, readonly [zh: string, en: string, heldBy?: Matter]>> = { ...brought, ...held }
-const sentenceOf = ([zh, en]: readonly [string, string, ...unknown[]]): Sentence => ({ zh, en })
+const sentenceOf = ([zh, en]: readonly [string, string, ...unknown[]]): LocalizedText => ({ zh, en })
 
 function paperOf(needed: Needed, basis: string): Paper {
   const [zh, en, heldBy] = papers[needed.key]

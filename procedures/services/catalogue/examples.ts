@@ -1,8 +1,8 @@
 /** Examples fill the catalogue up to the province's size, so that lists, search and import meet it. Nobody may rely on one. */
-import { count, everywhere, type Sentence } from '#rules'
+import { count, nationalDefault, type LocalizedText } from '#rules'
 import type { Written } from '../item.ts'
 
-const marked = ({ zh, en }: Sentence, n: number): Sentence => ({ zh: `${zh}（示例${n}）`, en: `${en} (example ${n})` })
+const marked = ({ zh, en }: LocalizedText, n: number): LocalizedText => ({ zh: `${zh}（示例${n}）`, en: `${en} (example ${n})` })
 
 /** What it issues is marked too and has a key of its own, so that it never passes for the real paper. */
 function exampleOf(parent: Written, n: number): Written {
@@ -20,7 +20,7 @@ function exampleOf(parent: Written, n: number): Written {
  * seventh of `homestead`. When more items are written, the examples with the highest numbers make room.
  */
 export function examplesOf(written: readonly Written[]): Written[] {
-  const lacking = Math.max(0, count('SVC-CATALOGUE-YN', 'items', everywhere) - written.length)
+  const lacking = Math.max(0, count('SVC-CATALOGUE-YN', 'items', nationalDefault) - written.length)
   const rounds = written.length === 0 ? 0 : Math.ceil(lacking / written.length)
   return Array.from({ length: rounds }, (_, round) => written.map((parent) => exampleOf(parent, round + 1)))
     .flat()

@@ -12,10 +12,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import pg from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest'
-import { house, othersEnded, type TestHouse } from '#test-app'
+import { createTestDatabase, othersEnded, type TestDatabase } from '#test-app'
 import {
   type AuditReport,
-  handOver,
+  uploadAudit,
   openPool,
   type Pool,
   readKeys,
@@ -23,12 +23,12 @@ import {
   Secrets,
   verifyAudit,
   Witness,
-  WitnessProblem,
+  WitnessError,
 } from '#platform'
 import { openWitness, type RunningWitness } from '#witness'
 import { clockedClient } from '../../test/clockedClient.ts'
 
-let place: TestHouse
+let place: TestDatabase
 let pool: Pool
 let owner: pg.Client
 let folder: string
@@ -39,7 +39,7 @@ const secrets = readSecrets(undefined, keyFolder)
 const folders: string[] = []
 
 beforeAll(async () => {
-  place = await house()
+  place = await createTestDatabase()
   pool = openPool(place.url, 'jobs', 4)
   owner = clockedClient(place.url)
   await owner.connect()
@@ -77,7 +77,7 @@ async function act(count: number): Promise<string[]> {
 /** What the platform's worker does all the time. */
 async function work(): Promise<number> {
   await othersEnded(place.url)
-  return handOver(pool, witness)
+  return uploadAudit(pool, witness)
 }
 
 const verify = (): Promise<AuditReport> => verifyAudit(pool, witness)
@@ -241,7 +241,7 @@ describe('what is as it should be holds', () => {
     onTestFinished(() => slow.end())
     await slow.query(`begin; ${insert}`)
     await owner.query(insert)
-    expect(await handOver(pool, witness)).toBe(0)
+    expect(await uploadAudit(pool, witness)).toBe(0)
     expect(await verify()).toMatchObject({ checked: 0, findings: [], waiting: 1 })
     await slow.query('commit')
     await slow.end()
@@ -253,15 +253,15 @@ describe('what is as it should be holds', () => {
     const lost = new Witness(() => running, secrets)
     lost.append = async (...given) => {
       await Witness.prototype.append.apply(lost, given)
-      throw new WitnessProblem('AWAY', 'the answer was lost')
+      throw new WitnessError('AWAY', 'the answer was lost')
     }
     await act(20)
     await othersEnded(place.url)
-    await expect(handOver(pool, lost)).rejects.toThrow('the answer was lost')
+    await expect(uploadAudit(pool, lost)).rejects.toThrow('the answer was lost')
     for (let round = 0; round < 5; round += 1) {
       await act(10)
       await othersEnded(place.url)
-      const workers = await Promise.allSettled([handOver(pool, witness), handOver(pool, witness), handOver(pool, witness)])
+      const workers = await Promise.allSettled([uploadAudit(pool, witness), uploadAudit(pool, witness), uploadAudit(pool, witness)])
       for (const worker of workers) if (worker.status === 'rejected') expect(worker.reason).toMatchObject({ code: 'OTHER_END' })
     }
     await work()
@@ -362,7 +362,7 @@ describe('a witness', () => {
     const stranger = new Witness(() => running, readSecrets(undefined, mkdtempSync(join(tmpdir(), 'yigongli-keys-'))))
     await act(1)
     await othersEnded(place.url)
-    await expect(handOver(pool, stranger)).rejects.toMatchObject({ code: 'REFUSED' })
+    await expect(uploadAudit(pool, stranger)).rejects.toMatchObject({ code: 'REFUSED' })
     expect(await work()).toBe(1)
   })
 
@@ -374,7 +374,7 @@ describe('a witness', () => {
     for (const sign of [{ ...keys.sign, ...second }, second]) {
       await act(1)
       await othersEnded(place.url)
-      expect(await handOver(pool, new Witness(() => running, new Secrets({ ...keys, sign })))).toBe(1)
+      expect(await uploadAudit(pool, new Witness(() => running, new Secrets({ ...keys, sign })))).toBe(1)
     }
   })
 })

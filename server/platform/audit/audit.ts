@@ -19,7 +19,7 @@ interface Look {
  * Who else looked at the caller's own record, newest first: one row for a person, an act and a day, so that a hundred harmless looks do not push out
  * the one that matters.
  */
-export async function listLooks(ctx: Context, county: string, subjectId: string): Promise<Look[]> {
+export async function listAccessLog(ctx: Context, county: string, subjectId: string): Promise<Look[]> {
   return ctx.query(sql<Look>`
     select (array_agg(a.id order by a.at desc))[1] as id, max(a.at) as at, count(*)::int as times, a.operation, a.actor_name,
       a.post_role, left(string_agg(distinct a.purpose, '；'), 400) as purpose

@@ -34,7 +34,7 @@ const ownVolatile = ['pg_sleep_for', 'pg_sleep_until', 'pg_relation_size']
 let migrated: Promise<ReadonlyMap<string, string>> | undefined
 
 /** Functions, triggers, event triggers and rules that no migration made, in PostgreSQL's words. Functions in C that came with an extension are left out. */
-export async function strangeCode(ctx: Context): Promise<string[]> {
+export async function listUnexpectedCode(ctx: Context): Promise<string[]> {
   migrated ??= readMigrated()
   const bodies = await migrated
   // PostgreSQL's own have numbers below 16384. One of them that was made anew keeps its number, but only those in `ownVolatile` write anything in SQL.

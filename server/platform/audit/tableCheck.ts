@@ -4,7 +4,7 @@
  */
 import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
-import { strangeCode } from './functionCheck.ts'
+import { listUnexpectedCode } from './functionCheck.ts'
 
 /** Columns that are given something by themselves, and what. */
 const defaults = { at: 'platform.moment()', transaction: 'pg_current_xact_id()' }
@@ -14,7 +14,7 @@ const columns =
   'county id at operation account_id actor_name post_id post_role purpose subject_id row_count transaction post_node_id'.split(' ')
 
 /** What does not belong to the table, and code in the database that no migration made, in PostgreSQL's words: `policy x`, `function y()`. Empty when all is well. */
-export async function strangeInDatabase(ctx: Context): Promise<string[]> {
+export async function listUnexpectedObjects(ctx: Context): Promise<string[]> {
   const rows = await ctx.query(sql<{ what: string }>`
     with audit as (select * from pg_class where oid = 'platform.audit'::regclass),
     given as (
@@ -32,5 +32,5 @@ export async function strangeInDatabase(ctx: Context): Promise<string[]> {
       where array_to_string(setconfig, ' ') like '%search_path=%' and setdatabase in (0, (select oid from pg_database where datname = current_database()))
         and (setrole = 0 or pg_has_role(r.oid, 'yigongli_app', 'member') or pg_has_role(r.oid, 'yigongli_jobs', 'member'))
     order by what`)
-  return [...rows.map(({ what }) => what), ...(await strangeCode(ctx))]
+  return [...rows.map(({ what }) => what), ...(await listUnexpectedCode(ctx))]
 }

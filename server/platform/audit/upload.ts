@@ -94,7 +94,7 @@ interface Step {
 }
 
 /** Hands over one portion after another, and knows from one to the next how far it has come. */
-export class HandingOver {
+export class AuditUploader {
   readonly #pool: Pool
   readonly #witness: Witness
   readonly #aheadOfOrder: AheadOfOrder
@@ -148,8 +148,8 @@ export class HandingOver {
 }
 
 /** Hands over everything that has ended. @returns how many rows */
-export async function handOver(pool: Pool, witness: Witness): Promise<number> {
-  const handing = new HandingOver(pool, witness)
+export async function uploadAudit(pool: Pool, witness: Witness): Promise<number> {
+  const handing = new AuditUploader(pool, witness)
   let sum = 0
   for (;;) {
     const { rows } = await handing.step()

@@ -6,7 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { Entry, entryBytes } from '#witness'
 import { Comparison, read } from './comparison.ts'
 import { type AuditFinding, Findings, tableChanged } from './findings.ts'
-import { strangeInDatabase } from './tableCheck.ts'
+import { listUnexpectedObjects } from './tableCheck.ts'
 import { transact } from '../db/transact.ts'
 import type { Pool } from '../db/database.ts'
 import { endsToHold, genuine } from './checkpoints.ts'
@@ -48,7 +48,7 @@ export async function verifyAudit(pool: Pool, witness: Witness, options: VerifyO
   const { number: end, hash } = await witness.end()
   const { explained } = await witness.reports()
   // First the table itself and the code in the database: no comparison shows what is hidden from others, or never written.
-  const changed = tableChanged(await transact(pool, strangeInDatabase, { reads: true }))
+  const changed = tableChanged(await transact(pool, listUnexpectedObjects, { reads: true }))
   const findings = new Findings(explained)
   const comparison = new Comparison(pool, findings)
   await comparison.begin()

@@ -1,11 +1,11 @@
 /** The witness as the platform speaks to it: a program of its own, best on a machine of its own, that keeps the journal of the audit (witness/serve.ts). */
 import { entryBytes, isSigned, toSign } from '#witness'
 import type { Explained } from './findings.ts'
-import { outsideTransactions } from '../db/transact.ts'
+import { assertNoTransaction } from '../db/transact.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 
 /** Where the witness answers and by which key it is known. */
-export interface WitnessPlace {
+export interface WitnessEndpoint {
   url: string
   publicKey: string
 }
@@ -21,9 +21,9 @@ export interface JournalEnd {
 }
 
 /** Why the witness could not be asked, or did not take what it was given. */
-export class WitnessProblem extends Error {
+export class WitnessError extends Error {
   readonly code: 'AWAY' | 'NOT_KNOWN' | 'OTHER_END' | 'REFUSED'
-  constructor(code: WitnessProblem['code'], message: string, cause?: unknown) {
+  constructor(code: WitnessError['code'], message: string, cause?: unknown) {
     super(message, { cause })
     this.code = code
   }
@@ -32,14 +32,14 @@ export class WitnessProblem extends Error {
 const patienceMilliseconds = 10_000
 
 export class Witness {
-  readonly #place: () => WitnessPlace | undefined
+  readonly #place: () => WitnessEndpoint | undefined
   readonly #secrets: Secrets | undefined
 
   /**
    * @param place undefined while it is being started
    * @param secrets needed to hand something over; whoever only verifies has none
    */
-  constructor(place: () => WitnessPlace | undefined, secrets?: Secrets) {
+  constructor(place: () => WitnessEndpoint | undefined, secrets?: Secrets) {
     this.#place = place
     this.#secrets = secrets
   }
@@ -83,15 +83,15 @@ export class Witness {
   async #json(method: 'GET' | 'POST', path: string, content?: Buffer): Promise<{ text: string; signature: string }> {
     const { body, signature, publicKey } = await this.#ask(method, path, content)
     if (!isSigned(body, publicKey, signature)) {
-      throw new WitnessProblem('NOT_KNOWN', '答复的不是所设定的见证方 / what answered is not the witness that was named (WITNESS_KEY)')
+      throw new WitnessError('NOT_KNOWN', '答复的不是所设定的见证方 / what answered is not the witness that was named (WITNESS_KEY)')
     }
     return { text: body.toString(), signature }
   }
 
   async #ask(method: 'GET' | 'POST', path: string, content?: Buffer) {
-    outsideTransactions('the witness')
+    assertNoTransaction('the witness')
     const place = this.#place()
-    if (place === undefined) throw new WitnessProblem('AWAY', '见证方还没有启动 / the witness has not started')
+    if (place === undefined) throw new WitnessError('AWAY', '见证方还没有启动 / the witness has not started')
     const { url, publicKey } = place
     let answer: Response
     let body: Buffer
@@ -103,12 +103,12 @@ export class Witness {
       })
       body = Buffer.from(await answer.arrayBuffer())
     } catch (error) {
-      throw new WitnessProblem('AWAY', `联系不上见证方 ${url} / the witness cannot be reached`, error)
+      throw new WitnessError('AWAY', `联系不上见证方 ${url} / the witness cannot be reached`, error)
     }
-    if (answer.status === 409) throw new WitnessProblem('OTHER_END', 'the journal ends elsewhere')
+    if (answer.status === 409) throw new WitnessError('OTHER_END', 'the journal ends elsewhere')
     if (!answer.ok) {
       const why = body.toString().slice(0, 200)
-      throw new WitnessProblem('REFUSED', `见证方没有接受（${answer.status}）/ the witness did not take it: ${why}`)
+      throw new WitnessError('REFUSED', `见证方没有接受（${answer.status}）/ the witness did not take it: ${why}`)
     }
     return { body, publicKey, signature: answer.headers.get('signature') ?? '' }
   }

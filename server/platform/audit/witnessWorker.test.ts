@@ -12,15 +12,15 @@ import { join } from 'node:path'
 import type pg from 'pg'
 import { pino } from 'pino'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { house, othersEnded, type TestHouse } from '#test-app'
+import { createTestDatabase, othersEnded, type TestDatabase } from '#test-app'
 import { type AuditReport, openPool, type Pool, readSecrets, verifyAudit, Witness } from '#platform'
 import { openWitness, type RunningWitness } from '#witness'
-import { HandingOver } from './upload.ts'
+import { AuditUploader } from './upload.ts'
 import { Metrics } from '../load/metrics.ts'
 import { runWitnessing } from './witnessWorker.ts'
 import { clockedClient } from '../../test/clockedClient.ts'
 
-let place: TestHouse
+let place: TestDatabase
 let pool: Pool
 let owner: pg.Client
 let folder: string
@@ -30,7 +30,7 @@ const keyFolder = mkdtempSync(join(tmpdir(), 'yigongli-keys-'))
 const secrets = readSecrets(undefined, keyFolder)
 
 beforeAll(async () => {
-  place = await house()
+  place = await createTestDatabase()
   pool = openPool(place.url, 'jobs', 4)
   owner = await connect()
 })
@@ -78,7 +78,7 @@ test('rows behind a transaction that stays open are witnessed all the same, by w
   const held = await connect()
   const [slow = ''] = await act(1, await held.query('begin').then(() => held))
   const ids = await act(5)
-  const handing = new HandingOver(pool, witness)
+  const handing = new AuditUploader(pool, witness)
   // Only what is still open the second time counts as staying so.
   expect(await handing.step()).toMatchObject({ rows: 0, ahead: 0 })
   expect(await handing.step()).toMatchObject({ rows: 0, ahead: 5 })
@@ -88,7 +88,7 @@ test('rows behind a transaction that stays open are witnessed all the same, by w
   expect(await verify()).toMatchObject({ checked: 8, findings: [], waiting: 0 })
 
   // One that begins now finds its place among what came ahead.
-  const second = new HandingOver(pool, witness)
+  const second = new AuditUploader(pool, witness)
   await second.step()
   expect(await second.step()).toMatchObject({ rows: 0, ahead: 8 })
   await owner.query(`update platform.audit set actor_name = '李四' where id = $1`, [ids[1]])
@@ -99,7 +99,7 @@ test('rows behind a transaction that stays open are witnessed all the same, by w
   expect(await second.step()).toMatchObject({ rows: 7, ahead: 0 })
   await act(2)
   await othersEnded(place.url)
-  expect(await new HandingOver(pool, witness).step()).toMatchObject({ rows: 2 })
+  expect(await new AuditUploader(pool, witness).step()).toMatchObject({ rows: 2 })
 
   const report = await verify()
   expect(named(report)).toEqual({ [ids[1] ?? '']: 'ROW_CHANGED', [ids[3] ?? '']: 'ROW_CUT_OFF', [ids[7] ?? '']: 'ROW_CUT_OFF' })
@@ -113,7 +113,7 @@ test('more rows than one portion holds are handed over ahead one after another, 
   await held.query('begin; select pg_current_xact_id()')
   await owner.query(`insert into platform.audit (county, id, operation, actor_name, row_count)
     select '530000', gen_random_uuid(), 'x.y', '系统', 1 from generate_series(1, 9000)`)
-  const handing = new HandingOver(pool, witness)
+  const handing = new AuditUploader(pool, witness)
   const ahead: number[] = []
   for (let i = 0; i < 4; i += 1) ahead.push((await handing.step()).ahead)
   expect(ahead).toEqual([0, 8192, 808, 0])

@@ -5,14 +5,14 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Logger } from 'pino'
 import { tableChanged } from './findings.ts'
-import { strangeInDatabase } from './tableCheck.ts'
+import { listUnexpectedObjects } from './tableCheck.ts'
 import { transact } from '../db/transact.ts'
 import type { Pool } from '../db/database.ts'
-import { HandingOver, statedMilliseconds } from './upload.ts'
+import { AuditUploader, statedMilliseconds } from './upload.ts'
 import { findNewestEnd, isHeld, keepEnd, type KeptEnd } from './checkpoints.ts'
 import type { Metrics } from '../load/metrics.ts'
 import type { AuditReport } from './verify.ts'
-import { type JournalEnd, type Witness, WitnessProblem } from './witnessClient.ts'
+import { type JournalEnd, type Witness, WitnessError } from './witnessClient.ts'
 
 const restMilliseconds = 2000
 /** Between two portions it rests so many times as long as one took: those who wait for an answer go first. */
@@ -28,7 +28,7 @@ const watchMilliseconds = 5000
 export function runWitnessing(pool: Pool, witness: Witness, log: Logger, metrics: Metrics): { stop(): Promise<void> } {
   const stopping = new AbortController()
   const rest = (milliseconds: number) => pause(milliseconds, undefined, { signal: stopping.signal }).catch(() => {})
-  let handing = new HandingOver(pool, witness)
+  let handing = new AuditUploader(pool, witness)
   let statedAt = 0
   let watchedAt = 0
   let trouble = ''
@@ -70,7 +70,7 @@ export function runWitnessing(pool: Pool, witness: Witness, log: Logger, metrics
       // Verifying tells it from now on, until whoever keeps the witness explains it.
       await state(known)
       await state(now)
-      handing = new HandingOver(pool, witness)
+      handing = new AuditUploader(pool, witness)
       elsewhere = undefined
     }
     known = signedHere(await witness.end())
@@ -79,7 +79,7 @@ export function runWitnessing(pool: Pool, witness: Witness, log: Logger, metrics
   }
 
   async function watchTable(): Promise<void> {
-    const findings = tableChanged(await transact(pool, strangeInDatabase, { reads: true }))
+    const findings = tableChanged(await transact(pool, listUnexpectedObjects, { reads: true }))
     const strange = JSON.stringify(findings)
     if (findings.length > 0 && strange !== strangeBefore) {
       log.error({ findings }, 'the database holds something that can hide rows of the audit or keep them from being written')
@@ -101,7 +101,7 @@ export function runWitnessing(pool: Pool, witness: Witness, log: Logger, metrics
 
   function afterTrouble(error: unknown): number {
     watchedAt = 0
-    if (error instanceof WitnessProblem && error.code === 'OTHER_END') {
+    if (error instanceof WitnessError && error.code === 'OTHER_END') {
       elsewhere = -1
       return restMilliseconds
     }

@@ -8,13 +8,13 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { hash, verify } from '@node-rs/argon2'
 import type { Context } from '../db/context.ts'
-import { outsideTransactions } from '../db/transact.ts'
+import { assertNoTransaction } from '../db/transact.ts'
 import { sql } from '../db/database.ts'
 import { DomainError } from '../runtime/errors.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import { noSmsLimits, type SmsLimits } from '../notifications/sms.ts'
-import { attempt } from '../load/rateLimit.ts'
-import { Turns } from '../load/fairQueue.ts'
+import { rateLimit } from '../load/rateLimit.ts'
+import { FairQueue } from '../load/fairQueue.ts'
 
 interface Kind {
   digits: number
@@ -42,7 +42,7 @@ export const refused = () => new DomainError('SIGN_IN_REFUSED', { keepsWrites: t
  * Argon2id costs a core for tens of milliseconds: one at a time, so that a morning rush leaves the rest fast. Those on a device that they have used
  * before have a line of their own, however many strangers guess.
  */
-const passwords = { known: new Turns(1, 400), strangers: new Turns(1, 300) }
+const passwords = { known: new FairQueue(1, 400), strangers: new FairQueue(1, 300) }
 /** Compared against when there is no such account, so that the answer takes the same time. */
 const nobodysPassword = hash(randomBytes(16).toString('hex'))
 
@@ -53,19 +53,19 @@ export async function isPassword(
   passwordHash: string | null,
   password: string,
 ): Promise<boolean> {
-  outsideTransactions('a password')
+  assertNoTransaction('a password')
   return passwords[line].run(who, async () => verify(passwordHash ?? (await nobodysPassword), password))
 }
 
 /** What is kept of a password. Slow on purpose. @throws DomainError BUSY */
 export async function hashPassword(who: string, password: string): Promise<string> {
-  outsideTransactions('a password')
+  assertNoTransaction('a password')
   return passwords.known.run(who, () => hash(password))
 }
 
 const [tenMinutes, hour, day] = [600, 3600, 86_400]
 
-export class Proofs {
+export class Credentials {
   readonly #secrets: Secrets
   /** How many times as often as elsewhere one number may ask and try: in the demo everybody is one of the same dozen people. */
   readonly #patience: number
@@ -77,7 +77,7 @@ export class Proofs {
 
   /** Counts one try of a network, whatever numbers it tries. @throws DomainError TOO_MANY_ATTEMPTS */
   async #countNetwork(ctx: Context, kind: 'code' | 'try', { network, isKnown }: Claimant): Promise<void> {
-    if (!isKnown) await attempt(ctx, `${kind}-network`, this.#secrets.passing(kind, network), 2000, tenMinutes)
+    if (!isKnown) await rateLimit(ctx, `${kind}-network`, this.#secrets.passing(kind, network), 2000, tenMinutes)
   }
 
   /**
@@ -88,10 +88,10 @@ export class Proofs {
   async #countNumber(ctx: Context, kind: 'code' | 'try', { phone, deviceId, network, isKnown }: Claimant): Promise<void> {
     const key = (text: string) => this.#secrets.passing(kind, text)
     const most = (n: number) => n * this.#patience
-    if (isKnown) return attempt(ctx, `${kind}-known`, key(`${deviceId} ${phone}`), most(10), tenMinutes)
-    await attempt(ctx, `${kind}-near`, key(`${network} ${phone}`), most(kind === 'code' ? 5 : 10), tenMinutes)
-    await attempt(ctx, `${kind}-number`, key(phone), most(20), hour)
-    await attempt(ctx, `${kind}-day`, key(phone), most(50), day)
+    if (isKnown) return rateLimit(ctx, `${kind}-known`, key(`${deviceId} ${phone}`), most(10), tenMinutes)
+    await rateLimit(ctx, `${kind}-near`, key(`${network} ${phone}`), most(kind === 'code' ? 5 : 10), tenMinutes)
+    await rateLimit(ctx, `${kind}-number`, key(phone), most(20), hour)
+    await rateLimit(ctx, `${kind}-day`, key(phone), most(50), day)
   }
 
   /** Which code somebody gets. @throws DomainError TOO_MANY_ATTEMPTS */
@@ -161,7 +161,7 @@ export class Proofs {
   async isCode(ctx: Context, claimant: Claimant, code: string): Promise<boolean> {
     // Five guesses each of many numbers are guesses too.
     if (!claimant.isKnown)
-      await attempt(ctx, 'guess-network', this.#secrets.passing('guess', claimant.network), 1000 * this.#patience, tenMinutes)
+      await rateLimit(ctx, 'guess-network', this.#secrets.passing('guess', claimant.network), 1000 * this.#patience, tenMinutes)
     const kind = code.length === long.digits ? long : short
     const place = this.#place(claimant, kind)
     const row = await ctx.find(sql<{ codeHash: Buffer; attempts: number }>`

@@ -2,36 +2,36 @@
 import { createHash, randomBytes, randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { listSessions, me, requestCode, revokeSession, setPassword, signOut } from '#contract/portal/identity'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
-import { attempt, type Context, DomainError, makeToken, newKeys, Secrets, sql, transact } from '#platform'
+import { createTestApp, type TestApp, type Person } from '#test-app'
+import { rateLimit, type Context, DomainError, makeToken, newKeys, Secrets, sql, transact } from '#platform'
 import { Sessions } from './sessions.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let numbers = 0
 
 beforeAll(async () => {
-  home = await openTestHouse()
+  testApp = await createTestApp()
 })
 
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 /** An account with a number of its own. */
 async function somebody(): Promise<{ phone: string; accountId: string }> {
   numbers += 1
   const phone = `1991${String(numbers).padStart(7, '0')}`
-  const accountId = await home.inside((ctx) =>
-    home.house.services.identity.ensureAccount(ctx, { id: randomUUID(), name: '王五', phone, subjectId: null }),
+  const accountId = await testApp.inside((ctx) =>
+    testApp.app.services.identity.ensureAccount(ctx, { id: randomUUID(), name: '王五', phone, subjectId: null }),
   )
   return { phone, accountId }
 }
 
 /** The code of the last text message to this number. */
 const codeFor = (phone: string): string =>
-  /\d{6,}/.exec(home.messages.findLast((message) => message.phone === phone)?.text ?? '')?.[0] ?? ''
+  /\d{6,}/.exec(testApp.messages.findLast((message) => message.phone === phone)?.text ?? '')?.[0] ?? ''
 
 /** Signs in over HTTP and gives the headers of that device. */
 async function enter(phone: string, secret: { code?: string; password?: string }, deviceId: string = randomUUID()) {
-  const answer = await home.house.app.inject({
+  const answer = await testApp.app.http.inject({
     method: 'POST',
     url: '/api/sign-in',
     payload: { phone, deviceId, deviceName: '手机', ...secret },
@@ -44,14 +44,14 @@ async function enter(phone: string, secret: { code?: string; password?: string }
   }
 }
 
-const who = (headers: Record<string, string>) => home.house.app.inject({ url: '/api/me', headers }).then((answer) => answer.statusCode)
+const who = (headers: Record<string, string>) => testApp.app.http.inject({ url: '/api/me', headers }).then((answer) => answer.statusCode)
 
 const tokenOf = (person: Person): string => person.headers['cookie']?.split('=')[1] ?? ''
 /** What somebody can do who holds the database login of the web side. */
-const asWeb = (statement: Parameters<Context['query']>[0]) => transact(home.house.pool, (ctx) => ctx.query(statement))
+const asWeb = (statement: Parameters<Context['query']>[0]) => transact(testApp.app.pool, (ctx) => ctx.query(statement))
 
 async function enterByCode(phone: string, deviceId?: string) {
-  await home.stranger.call(requestCode, { body: { phone } })
+  await testApp.stranger.call(requestCode, { body: { phone } })
   return enter(phone, { code: codeFor(phone) }, deviceId)
 }
 
@@ -68,7 +68,7 @@ describe('a code', () => {
 
   test('is void after five wrong tries, which count although they were refused', async () => {
     const { phone } = await somebody()
-    await home.stranger.call(requestCode, { body: { phone } })
+    await testApp.stranger.call(requestCode, { body: { phone } })
     const right = codeFor(phone)
     const wrong = right === '000000' ? '000001' : '000000'
     for (let n = 0; n < 5; n += 1) expect(await enter(phone, { code: wrong })).toMatchObject({ status: 401 })
@@ -77,21 +77,21 @@ describe('a code', () => {
 
   test('is void after five minutes', async () => {
     const { phone } = await somebody()
-    await home.stranger.call(requestCode, { body: { phone } })
-    await home.inside((ctx) => ctx.query(sql`update platform.one_time_code set expires_at = platform.now() - interval '1 second'`))
+    await testApp.stranger.call(requestCode, { body: { phone } })
+    await testApp.inside((ctx) => ctx.query(sql`update platform.one_time_code set expires_at = platform.now() - interval '1 second'`))
     expect(await enter(phone, { code: codeFor(phone) })).toMatchObject({ status: 401 })
   })
 
   test('is sent and refused alike for numbers that nobody has', async () => {
     const phone = '19999999999'
-    expect(await home.stranger.call(requestCode, { body: { phone } })).toEqual({ sent: true, validSeconds: 300 })
+    expect(await testApp.stranger.call(requestCode, { body: { phone } })).toEqual({ sent: true, validSeconds: 300 })
     const unknown = await enter(phone, { code: '123456' })
     const { phone: known } = await somebody()
-    await home.stranger.call(requestCode, { body: { phone: known } })
+    await testApp.stranger.call(requestCode, { body: { phone: known } })
     const wrong = await enter(known, { code: codeFor(known) === '111111' ? '111112' : '111111' })
     expect(unknown.body).toEqual(wrong.body)
     expect(
-      await home.inside((ctx) =>
+      await testApp.inside((ctx) =>
         ctx.query(
           sql`select from platform.session s join platform.account a on a.id = s.account_id where a.name = '王五' and s.device_id = ${unknown.headers['x-device-id']}`,
         ),
@@ -101,21 +101,21 @@ describe('a code', () => {
 
   test('is sent five times in ten minutes at most, then once a long one that is good for an hour, each number by itself', async () => {
     const { phone } = await somebody()
-    for (let n = 0; n < 5; n += 1) await home.stranger.call(requestCode, { body: { phone } })
+    for (let n = 0; n < 5; n += 1) await testApp.stranger.call(requestCode, { body: { phone } })
     expect(codeFor(phone)).toHaveLength(6)
-    expect(await home.stranger.call(requestCode, { body: { phone } })).toEqual({ sent: true, validSeconds: 3600 })
-    const { validSeconds } = await home.stranger.call(requestCode, { body: { phone } })
+    expect(await testApp.stranger.call(requestCode, { body: { phone } })).toEqual({ sent: true, validSeconds: 3600 })
+    const { validSeconds } = await testApp.stranger.call(requestCode, { body: { phone } })
     expect(validSeconds).toBeLessThanOrEqual(3600)
     expect(codeFor(phone)).toHaveLength(10)
-    expect(home.messages.filter((message) => message.phone === phone)).toHaveLength(6)
+    expect(testApp.messages.filter((message) => message.phone === phone)).toHaveLength(6)
     expect(await enter(phone, { code: codeFor(phone) })).toMatchObject({ status: 200 })
-    expect((await home.stranger.call(requestCode, { body: { phone: (await somebody()).phone } })).validSeconds).toBe(300)
+    expect((await testApp.stranger.call(requestCode, { body: { phone: (await somebody()).phone } })).validSeconds).toBe(300)
   })
 
   test('is kept neither in clear nor as a hash that six digits could be tried against', async () => {
     const { phone } = await somebody()
-    await home.stranger.call(requestCode, { body: { phone } })
-    const everything = await home.inside((ctx) =>
+    await testApp.stranger.call(requestCode, { body: { phone } })
+    const everything = await testApp.inside((ctx) =>
       ctx.query(sql<{ row: string }>`select row_to_json(c)::text as row from platform.one_time_code c`),
     )
     const stored = everything.map((row) => row.row).join()
@@ -133,13 +133,13 @@ describe('a password', () => {
     const { phone, accountId } = await somebody()
     const { headers } = await enterByCode(phone)
     const put = (body: object) =>
-      home.house.app.inject({ method: 'PUT', url: '/api/me/password', headers, payload: body }).then((a) => a.statusCode)
+      testApp.app.http.inject({ method: 'PUT', url: '/api/me/password', headers, payload: body }).then((a) => a.statusCode)
     expect(await put({ password: 'short' })).toBe(400)
     expect(await put({ password: '金水河畔的一千零一夜' })).toBe(200)
     expect(await put({ password: 'another long one' })).toBe(200)
     expect(await enter(phone, { password: '金水河畔的一千零一夜' })).toMatchObject({ status: 401 })
     expect(await enter(phone, { password: 'another long one' })).toMatchObject({ status: 200, body: { accountId } })
-    const [row] = await home.inside((ctx) =>
+    const [row] = await testApp.inside((ctx) =>
       ctx.query(sql<{ hash: string }>`select password_hash as hash from platform.account where id = ${accountId}`),
     )
     expect(row?.hash).toMatch(/^\$argon2id\$/)
@@ -148,7 +148,7 @@ describe('a password', () => {
 
   test('that many try at once leaves connections for everything else', async () => {
     const { phone } = await somebody()
-    const reader = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const reader = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
     await reader.call(me)
     // Six connections in this house: each try used to hold one while it waited for its turn.
     const tries = Array.from({ length: 8 }, () => enter(phone, { password: 'wrong password' }))
@@ -165,13 +165,13 @@ describe('a session', () => {
     const { phone } = await somebody()
     const [here, there] = [await enterByCode(phone), await enterByCode(phone)]
     const list = async (headers: Record<string, string>) =>
-      (await home.house.app.inject({ url: '/api/me/sessions', headers })).json<{ items: { id: string; current: boolean }[] }>().items
+      (await testApp.app.http.inject({ url: '/api/me/sessions', headers })).json<{ items: { id: string; current: boolean }[] }>().items
     const other = (await list(here.headers)).find((session) => !session.current)
-    const stranger = await home.signIn('MEMBER', '甲村党支部')
+    const stranger = await testApp.signIn('MEMBER', '甲村党支部')
     const params = { sessionId: other?.id ?? '' }
     expect(await stranger.refusal(revokeSession, { params })).toMatchObject({ status: 404 })
     expect(await who(there.headers)).toBe(200)
-    const revoked = await home.house.app.inject({ method: 'DELETE', url: `/api/me/sessions/${other?.id}`, headers: here.headers })
+    const revoked = await testApp.app.http.inject({ method: 'DELETE', url: `/api/me/sessions/${other?.id}`, headers: here.headers })
     expect(revoked.statusCode).toBe(200)
     expect(await who(there.headers)).toBe(401)
     expect(await list(here.headers)).toHaveLength(1)
@@ -179,7 +179,7 @@ describe('a session', () => {
   })
 
   test('ends with signing out', async () => {
-    const person = await home.signIn('MEMBER', '甲村党支部')
+    const person = await testApp.signIn('MEMBER', '甲村党支部')
     await person.call(me)
     await person.call(signOut)
     expect(await person.refusal(me)).toMatchObject({ status: 401, code: 'NOT_SIGNED_IN' })
@@ -190,16 +190,16 @@ describe('a session', () => {
       sql`update platform.session set expires_at = platform.now()`,
       sql`update platform.account set closed_at = platform.now()`,
     ]) {
-      const person = await home.signIn('MEMBER', '甲村党支部')
-      await home.inside((ctx) => ctx.query(change))
-      home.house.services.forget()
+      const person = await testApp.signIn('MEMBER', '甲村党支部')
+      await testApp.inside((ctx) => ctx.query(change))
+      testApp.app.services.forget()
       expect(await person.refusal(me)).toMatchObject({ status: 401 })
     }
   })
 
   test('is asked for once by a burst, remembered for ten seconds, and forgotten when told', async () => {
     let asked = 0
-    const { identity } = home.house.services
+    const { identity } = testApp.app.services
     const account = { id: 'a', name: '赵六', subjectId: null, sessionId: 's', provenAt: null, posts: [] }
     let open = () => {}
     const gate = new Promise<void>((resolve) => (open = resolve))
@@ -211,7 +211,7 @@ describe('a session', () => {
         return wanted.map(() => account)
       },
     })
-    const sessions = new Sessions(home.house.pool, slow)
+    const sessions = new Sessions(testApp.app.pool, slow)
     const burst = Array.from({ length: 50 }, () => sessions.recognise('t', 'd'))
     await expect.poll(() => asked).toBe(1)
     // A revocation now: what was asked before it must not be remembered after it.
@@ -226,7 +226,7 @@ describe('a session', () => {
 
   // Seen to fail while a token counted as soon as its hash stood in a row, for whomever the row named.
   test('is made by signing in alone: a row that the web side writes opens nothing', async () => {
-    const [victim, thief] = [await home.signIn('ORG_DEPARTMENT', '省委'), await home.signIn('MEMBER', '甲村党支部')]
+    const [victim, thief] = [await testApp.signIn('ORG_DEPARTMENT', '省委'), await testApp.signIn('MEMBER', '甲村党支部')]
     const foreign = makeToken(new Secrets(newKeys()), victim.accountId)
     const [named, marked] = [foreign, tokenOf(thief)].map((token) => Buffer.from(token, 'base64url'))
     const spliced = Buffer.concat([named?.subarray(0, 40) ?? Buffer.of(), marked?.subarray(40) ?? Buffer.of()]).toString('base64url')
@@ -241,16 +241,16 @@ describe('a session', () => {
   })
 
   test('that the web side gives to another account is nobody’s', async () => {
-    const [victim, thief] = [await home.signIn('ORG_DEPARTMENT', '省委'), await home.signIn('MEMBER', '甲村党支部')]
+    const [victim, thief] = [await testApp.signIn('ORG_DEPARTMENT', '省委'), await testApp.signIn('MEMBER', '甲村党支部')]
     await asWeb(sql`update platform.session set account_id = ${victim.accountId} where account_id = ${thief.accountId}`)
     expect(await who(thief.headers)).toBe(401)
     expect(await who(victim.headers)).toBe(200)
   })
 
   test('token is kept as a hash only', async () => {
-    const person = await home.signIn('MEMBER', '甲村党支部')
+    const person = await testApp.signIn('MEMBER', '甲村党支部')
     const token = tokenOf(person)
-    const rows = await home.inside((ctx) => ctx.query(sql<{ row: string }>`select row_to_json(s)::text as row from platform.session s`))
+    const rows = await testApp.inside((ctx) => ctx.query(sql<{ row: string }>`select row_to_json(s)::text as row from platform.session s`))
     expect(token.length).toBeGreaterThan(40)
     expect(rows.map((row) => row.row).join()).not.toContain(token)
   })
@@ -258,7 +258,7 @@ describe('a session', () => {
 
 describe('attempts', () => {
   const at = (moment: string, key: string, most = 3) =>
-    transact(home.house.pool, (ctx) => attempt(ctx, 'test', Buffer.from(key), most, 60), { now: new Date(moment) })
+    transact(testApp.app.pool, (ctx) => rateLimit(ctx, 'test', Buffer.from(key), most, 60), { now: new Date(moment) })
 
   test('are counted by kind, key and window, and say when to come back', async () => {
     for (let n = 0; n < 3; n += 1) await at('2026-03-31T10:00:10Z', 'a')
@@ -277,16 +277,16 @@ describe('attempts', () => {
 
 test('a post id that is another person’s is refused, not taken over', async () => {
   const [a, b] = [await somebody(), await somebody()]
-  const { identity } = home.house.services
+  const { identity } = testApp.app.services
   const post = {
     id: randomUUID(),
     role: 'MEMBER' as const,
-    nodeId: home.node('甲村党支部').id,
+    nodeId: testApp.node('甲村党支部').id,
     from: '2020-01-01',
     until: null,
     grantedBy: null,
   }
-  await home.inside((ctx) => identity.putPost(ctx, { ...post, accountId: a.accountId }))
-  const taken = home.inside((ctx) => identity.putPost(ctx, { ...post, accountId: b.accountId }))
+  await testApp.inside((ctx) => identity.putPost(ctx, { ...post, accountId: a.accountId }))
+  const taken = testApp.inside((ctx) => identity.putPost(ctx, { ...post, accountId: b.accountId }))
   await expect(taken).rejects.toMatchObject({ code: 'ID_TAKEN' })
 })

@@ -4,7 +4,7 @@
  */
 import type { Context } from '../db/context.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
-import { DomainError, wrong } from '../runtime/errors.ts'
+import { DomainError, validationError } from '../runtime/errors.ts'
 
 export interface TrustedKey {
   purpose: string
@@ -66,10 +66,10 @@ export async function withdrawTrust(ctx: Context, purpose: string, kid: string, 
   if (key === undefined) throw new DomainError('NOT_FOUND')
   const moment = new Date(Math.max(Date.parse(asOf), Date.parse(key.from)))
   if (moment.getTime() > ctx.now.getTime() + clockMilliseconds) {
-    throw wrong('DATES_DISAGREE', 'body.since', '时间不能在将来。', 'The moment lies in the future.')
+    throw validationError('DATES_DISAGREE', 'body.since', '时间不能在将来。', 'The moment lies in the future.')
   }
   if (key.withdrawnAsOf !== null && moment.getTime() > Date.parse(key.withdrawnAsOf)) {
-    throw wrong(
+    throw validationError(
       'DATES_DISAGREE',
       'body.since',
       '这把密钥已经停用，停用的时间只能提前，不能推后。',

@@ -69,7 +69,7 @@ export interface Caller {
 }
 
 /** Somebody in whose name work is done though they have not called. */
-export const inNameOf = (
+export const onBehalfOf = (
   account: Pick<Account, 'id'> & Partial<Account>,
   post: Post | null = null,
   purpose: string | null = null,
@@ -86,7 +86,7 @@ export const nobody: Caller = { account: null, post: null, purpose: null, langua
  * SQL: what row-level security reads: `app.scope`, the path in which the caller may act, and `app.self`, the caller's own records as a list
  * of ids, and `app.record`, the one record that a secret has opened. The values are checked, since `set local` takes no parameters (and `set_config` would not reach the workers of a distributed database).
  */
-export function walls(caller: Caller, selves: readonly string[]): string {
+export function rowSecuritySettings(caller: Caller, selves: readonly string[]): string {
   const scope = caller.post === null ? '' : new Scope(caller.post.node.path).path
   for (const id of selves) if (!isId(id)) throw new Error('not an id')
   const self = selves.length === 0 ? '' : `{${selves.join(',')}}`

@@ -3,17 +3,17 @@ import { randomUUID } from 'node:crypto'
 import fc from 'fast-check'
 import pg from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { house, type TestHouse } from '#test-app'
+import { createTestDatabase, type TestDatabase } from '#test-app'
 import { type Caller, type Context, DomainError, openPool, type Pool, sql, transact } from '#platform'
-import { transactAgain } from './transact.ts'
-import { translate } from '../http/errorResponse.ts'
+import { transactWithRetry } from './transact.ts'
+import { toDomainError } from '../http/errorResponse.ts'
 
-let place: TestHouse
+let place: TestDatabase
 let pool: Pool
 let owner: pg.Client
 
 beforeAll(async () => {
-  place = await house()
+  place = await createTestDatabase()
   pool = openPool(place.url, 'app', 3)
   owner = new pg.Client({ connectionString: place.url })
   await owner.connect()
@@ -228,7 +228,7 @@ describe('a connection that is lost', () => {
         await ctx.query(sql`select 1`)
       }),
     )
-    expect(translate(error)).toMatchObject({ code: 'DATABASE_AWAY', status: 503, retryAfter: 2 })
+    expect(toDomainError(error)).toMatchObject({ code: 'DATABASE_AWAY', status: 503, retryAfter: 2 })
     expect((await left()).things).toEqual([])
   })
 
@@ -240,7 +240,7 @@ describe('a connection that is lost', () => {
         await die(ctx)
       }),
     )
-    expect(translate(error)).toMatchObject({ code: 'DATABASE_AWAY', status: 503 })
+    expect(toDomainError(error)).toMatchObject({ code: 'DATABASE_AWAY', status: 503 })
     expect((await left()).things).toEqual([])
   })
 
@@ -258,7 +258,7 @@ test('a full pool is told as a 503 and recovers', async () => {
   let let_go = () => {}
   const holding = transact(small, () => new Promise<void>((resolve) => (let_go = resolve)))
   const error = await failure(transact(small, (ctx) => ctx.query(sql`select 1`)))
-  expect(translate(error)).toMatchObject({ status: 503, code: 'DATABASE_AWAY' })
+  expect(toDomainError(error)).toMatchObject({ status: 503, code: 'DATABASE_AWAY' })
   let_go()
   await holding
   expect(await transact(small, (ctx) => ctx.get(sql`select 1 as one`))).toEqual({ one: 1 })
@@ -268,7 +268,7 @@ test('a full pool is told as a 503 and recovers', async () => {
 test('a statement that takes too long is told as BUSY, with what to do where too much was asked for', async () => {
   const hasty = openPool(place.url, 'app', 1, 50)
   const error = await failure(transact(hasty, (ctx) => ctx.query(sql`select pg_sleep(5)`)))
-  const { status, code, sentence } = translate(error)
+  const { status, code, sentence } = toDomainError(error)
   expect([status, code]).toEqual([503, 'BUSY'])
   expect(sentence.zh).toContain('请缩小范围')
   expect(sentence.en).toContain('ask for less')
@@ -280,7 +280,7 @@ describe('two that come between each other', () => {
     await transact(pool, (ctx) => Promise.all([put(ctx, 'a'), put(ctx, 'b')]))
     let met = 0
     const touch = (first: string, second: string) =>
-      transactAgain(pool, async (ctx) => {
+      transactWithRetry(pool, async (ctx) => {
         await ctx.query(sql`update public.thing set word = word where word = ${first}`)
         met += 1
         while (met < 2) await new Promise((resolve) => setTimeout(resolve, 5))
@@ -294,7 +294,7 @@ describe('two that come between each other', () => {
   test('and put the same record at once are one record: the second finds it', async () => {
     const id = randomUUID()
     const putOnce = () =>
-      transactAgain(pool, async (ctx) => {
+      transactWithRetry(pool, async (ctx) => {
         const there = await ctx.find(sql`select from public.thing where id = ${id}`)
         if (there !== undefined) return 'repeated'
         await new Promise((resolve) => setTimeout(resolve, 20))

@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import type pg from 'pg'
-import { type Account, type Caller, type Node, ownRecord, type Post, Scope, walls } from './caller.ts'
+import { type Account, type Caller, type Node, ownRecord, type Post, Scope, rowSecuritySettings } from './caller.ts'
 import { type RawBuilder, run, sendTogether, sql } from './database.ts'
 import { DomainError } from '../runtime/errors.ts'
 
@@ -183,11 +183,11 @@ export class Context {
    */
   async as<T>(caller: Caller, work: (part: Context) => Promise<T>, now = this.now): Promise<T> {
     const part = new Context(this.#client, caller, now, { isPart: true, pause: this.#pause })
-    await this.#client.query(`savepoint part; ${walls(caller, ownRecord(caller))}`)
+    await this.#client.query(`savepoint part; ${rowSecuritySettings(caller, ownRecord(caller))}`)
     try {
       const result = await work(part)
       part.end()
-      await this.#client.query(`release savepoint part; ${walls(this.caller, ownRecord(this.caller))}`)
+      await this.#client.query(`release savepoint part; ${rowSecuritySettings(this.caller, ownRecord(this.caller))}`)
       this.#events.push(...part.#events)
       this.#audits.push(...part.#audits)
       this.#after.push(...part.#after)
@@ -212,8 +212,13 @@ export class Context {
    * What must stay on record though everything else is refused and undone: how often somebody has tried, that somebody looked beyond their scope.
    * Done again, by itself, after the refusal; when nothing is refused it is not called.
    */
-  evenIfRefused(write: Lasting): void {
+  writeDespiteRollback(write: Lasting): void {
     this.#lasting.push(write)
+  }
+
+  /** @deprecated Use `writeDespiteRollback`. */
+  evenIfRefused(write: Lasting): void {
+    this.writeDespiteRollback(write)
   }
 
   /** Does again what must stay, in a transaction that is not refused. */

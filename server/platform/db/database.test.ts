@@ -1,14 +1,14 @@
 /** Connections and rows: a server that is slow to answer, and columns under the names that the code has for them. */
 import { connect, createServer, type AddressInfo } from 'node:net'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { house, type TestHouse } from '#test-app'
+import { createTestDatabase, type TestDatabase } from '#test-app'
 import { insert, openPool, type Pool, put, save, sql, transact, update } from '#platform'
 
-let place: TestHouse
+let place: TestDatabase
 let pool: Pool
 
 beforeAll(async () => {
-  place = await house()
+  place = await createTestDatabase()
   pool = openPool(place.url, 'owner', 1)
   await transact(pool, (ctx) =>
     ctx.query(

@@ -16,7 +16,7 @@ const keepMilliseconds = 10_000
 const most = 20_000
 
 /** Remembers nodes for ten seconds, so that a request need not ask for its place; `forget` is called on every change in this process. */
-export class RememberedHierarchy implements Hierarchy {
+export class CachedHierarchy implements Hierarchy {
   readonly #source: FindNodes
   readonly #kept = new Map<string, { node: Node; until: number }>()
   /** Counts `forget`: what was asked before it is not remembered after it. */

@@ -1,6 +1,6 @@
 /** The same request again is answered as before; whoever means another record, or has seen an older one, is told so. */
 import { expect, test } from 'vitest'
-import { hashOf, sentAgain } from '#platform'
+import { hashOf, checkIdempotency } from '#platform'
 
 const before = { branchId: 'one', text: 'Roads', contentHash: hashOf('Roads'), version: 2 }
 const refusal = (ask: () => unknown) => {
@@ -20,6 +20,6 @@ test.each([
   ['a new record under an id in use', before, 'one', 'Wells', undefined, 'ID_TAKEN'],
   ['the record of somebody else', before, 'two', 'Roads', 2, 'ID_TAKEN'],
 ])('%s', (_what, known, branchId, text, version, answer) => {
-  expect(refusal(() => sentAgain(known, { branchId }, { text }, version))).toBe(answer)
-  expect(refusal(() => sentAgain(known, { branchId }, { contentHash: hashOf(text) }, version))).toBe(answer)
+  expect(refusal(() => checkIdempotency(known, { branchId }, { text }, version))).toBe(answer)
+  expect(refusal(() => checkIdempotency(known, { branchId }, { contentHash: hashOf(text) }, version))).toBe(answer)
 })

@@ -16,7 +16,7 @@ import { DomainError } from '../runtime/errors.ts'
  * @returns `before` when it is the same request again
  * @throws DomainError NOT_FOUND when what is to be changed is gone, ID_TAKEN, STALE_VERSION
  */
-export function sentAgain<Row extends object>(
+export function checkIdempotency<Row extends object>(
   before: Row | undefined,
   owner: Partial<Row>,
   content: Partial<Row>,

@@ -11,7 +11,7 @@ import { makeLogins } from './roles.ts'
 import { syncAccess } from './migrateAccess.ts'
 import { prepareValueChecks, syncValueChecks } from './migrateChecks.ts'
 import { migrateQueue } from './migrateQueue.ts'
-import { type Placement, platformTables } from './tables.ts'
+import { type TableDefinition, platformTables } from './tables.ts'
 
 const lock = 7_164_021
 
@@ -19,7 +19,7 @@ const lock = 7_164_021
 export interface MigrationFolder {
   name: string
   folder: string
-  tables: readonly Placement[]
+  tables: readonly TableDefinition[]
 }
 
 interface Migration {

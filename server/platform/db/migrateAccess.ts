@@ -1,9 +1,9 @@
 /** Row-level security and privileges. They follow from the table declarations and are set again at every start, so no migration has to write them. */
 import type pg from 'pg'
-import type { Placement } from './tables.ts'
+import type { TableDefinition } from './tables.ts'
 
 /** Gives the two runtime roles their access to these schemas and to the job queue, and takes away the rest. Call it inside a transaction. */
-export async function syncAccess(client: pg.Client, schemas: string[], tables: readonly Placement[]): Promise<void> {
+export async function syncAccess(client: pg.Client, schemas: string[], tables: readonly TableDefinition[]): Promise<void> {
   await enableRowSecurity(client, schemas, tables)
   await grant(client, schemas)
   await closeToOthers(client, [...schemas, 'graphile_worker'])
@@ -13,7 +13,7 @@ export async function syncAccess(client: pg.Client, schemas: string[], tables: r
  * Puts row-level security before each table that has none and is not declared open. The rows of a table with a `path` are then those of the
  * caller's scope; of any other table the web side sees none until a migration writes a policy.
  */
-async function enableRowSecurity(client: pg.Client, schemas: string[], tables: readonly Placement[]): Promise<void> {
+async function enableRowSecurity(client: pg.Client, schemas: string[], tables: readonly TableDefinition[]): Promise<void> {
   const open = tables.flatMap((table) => (table.open === undefined ? [] : [table.table]))
   const { rows } = await client.query<{ table: string; hasPath: boolean }>(
     `select c.oid::regclass::text as table, exists (select from pg_attribute a where a.attrelid = c.oid and a.attname = 'path') as "hasPath"

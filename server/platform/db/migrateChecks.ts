@@ -1,6 +1,6 @@
 /** Value checks: the constraints that keep a column within the list its table declares (`Placement.values`). A new value needs no migration. */
 import pg from 'pg'
-import type { Placement } from './tables.ts'
+import type { TableDefinition } from './tables.ts'
 
 const { escapeIdentifier, escapeLiteral } = pg
 
@@ -19,7 +19,7 @@ interface ValueCheck {
  * must exist, so an always-true one stands in for it: the real one may have been dropped here, or by a failed upgrade of an earlier version.
  * @param migration the SQL that runs next
  */
-export async function prepareValueChecks(client: pg.Client, tables: readonly Placement[], migration: string): Promise<void> {
+export async function prepareValueChecks(client: pg.Client, tables: readonly TableDefinition[], migration: string): Promise<void> {
   for (const check of await listValueChecks(client, tables)) {
     if (check.state === 'current' || check.state === 'unvalidated') continue
     const constraint = escapeIdentifier(check.constraint)
@@ -33,7 +33,7 @@ export async function prepareValueChecks(client: pg.Client, tables: readonly Pla
  * Runs after all migrations and makes every check equal to its declared list.
  * @throws Error when rows hold a value that the list no longer has
  */
-export async function syncValueChecks(client: pg.Client, tables: readonly Placement[]): Promise<void> {
+export async function syncValueChecks(client: pg.Client, tables: readonly TableDefinition[]): Promise<void> {
   for (const { table, column, values, constraint, state } of await listValueChecks(client, tables)) {
     if (state === 'current') continue
     const name = escapeIdentifier(constraint)
@@ -54,7 +54,7 @@ function dropsCheck(migration: string, { table, constraint }: ValueCheck): boole
   return new RegExp(statement, 'i').test(migration.replaceAll(/--.*/g, ''))
 }
 
-async function listValueChecks(client: pg.Client, tables: readonly Placement[]): Promise<ValueCheck[]> {
+async function listValueChecks(client: pg.Client, tables: readonly TableDefinition[]): Promise<ValueCheck[]> {
   const declared = tables.flatMap(({ table, values: lists = {} }) =>
     Object.entries(lists).map(([column, values]) => ({ table, column, values })),
   )

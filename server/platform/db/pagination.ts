@@ -1,6 +1,6 @@
 /** Pages of a list sorted by a moment and then by id, newest first. The mark of the next page is where this one ended. */
 import { type RawBuilder, sql } from './database.ts'
-import { wrongCursor } from '../runtime/errors.ts'
+import { invalidCursor } from '../runtime/errors.ts'
 import { isDay, isId } from '../runtime/inputPatterns.ts'
 
 /** SQL: the moment in this column to the microsecond, as `pageOf` takes it. */
@@ -14,13 +14,13 @@ const mark = /^((\d{4}-\d\d-\d\d)T\d\d:\d\d:\d\d\.\d{6}Z)~(.{36})$/
  * @param sorted the columns of moment and id; `rising`: the earliest first
  * @throws DomainError INVALID on anything but a mark `pageOf` has given
  */
-export function comesAfter(
+export function afterCursor(
   cursor: string | undefined,
   sorted: { at: RawBuilder<unknown>; id: RawBuilder<unknown>; rising?: boolean },
 ): RawBuilder<boolean> {
   if (cursor === undefined) return sql<boolean>`true`
   const [, at, day, id] = mark.exec(cursor) ?? []
-  if (at === undefined || !isDay(day) || !isId(id) || Number.isNaN(Date.parse(at))) throw wrongCursor()
+  if (at === undefined || !isDay(day) || !isId(id) || Number.isNaN(Date.parse(at))) throw invalidCursor()
   return sql<boolean>`(${sorted.at}, ${sorted.id}) ${sorted.rising === true ? sql`>` : sql`<`} (${at}::timestamptz, ${id}::uuid)`
 }
 

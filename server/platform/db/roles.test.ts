@@ -5,14 +5,14 @@
  */
 import type pg from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { house, onServer, type TestHouse } from '#test-app'
+import { createTestDatabase, onServer, type TestDatabase } from '#test-app'
 import { migrate, migrationFolders, openPool, type Pool, sql, transact } from '#platform'
 import { modules } from '../../modules.ts'
 
-let place: TestHouse
+let place: TestDatabase
 let pools: Record<'app' | 'jobs', Pool>
 beforeAll(async () => {
-  place = await house()
+  place = await createTestDatabase()
   // As earlier versions left it, and a migration that forgot what to write behind `security definer`.
   await onServer(
     place.url,

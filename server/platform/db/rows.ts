@@ -33,7 +33,7 @@ export const relation = (table: string, rows: readonly Row[]): RawBuilder<unknow
  *
  *     where id = any(${few(ids, 'uuid')})
  */
-export const few = (values: readonly unknown[], type: string): RawBuilder<unknown> =>
+export const opaqueArray = (values: readonly unknown[], type: string): RawBuilder<unknown> =>
   sql`(select ${values}::${sql.raw(type)}[])::${sql.raw(type)}[]`
 
 /**

@@ -1,7 +1,7 @@
 /** Where each table of the platform lives when there are many machines (ARCHITECTURE.md §5). */
 
 /** `reference`: small, on every node · `distributed`: split by the named column · `local`: on the coordinator only. */
-export type Placement = {
+export type TableDefinition = {
   table: string
   /**
    * Why the web side may see all of its rows. Without a reason the table stands behind row-level security: whoever asks sees the scope of their
@@ -22,7 +22,7 @@ export interface Sealed {
   hash?: { column: string; kind: string; of?: (text: string) => string }
 }
 
-export const platformTables: Placement[] = [
+export const platformTables: TableDefinition[] = [
   { table: 'platform.event', placement: 'distributed', by: 'county', open: 'ids only, read by projections' },
   { table: 'platform.rekeyed', placement: 'local', open: 'no persons' },
   { table: 'platform.projection', placement: 'local', open: 'no persons' },

@@ -1,7 +1,7 @@
 /** Running work in a transaction of its own. */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type pg from 'pg'
-import { type Caller, nobody, ownRecord, walls } from './caller.ts'
+import { type Caller, nobody, ownRecord, rowSecuritySettings } from './caller.ts'
 import { clockAhead } from '../runtime/clock.ts'
 import { Context, finish, type Pause } from './context.ts'
 import { isCollision, type Pool, sendTogether } from './database.ts'
@@ -15,7 +15,7 @@ const around = new AsyncLocalStorage<boolean>()
  * others wait for, and hold back every projection. Do it between two transactions (`handleInSteps`, `Job.steps`).
  * @throws Error inside a transaction
  */
-export function outsideTransactions(what: string): void {
+export function assertNoTransaction(what: string): void {
   if (around.getStore() === true) throw new Error(`${what} inside a transaction: do it before or after`)
 }
 
@@ -90,7 +90,7 @@ function release(client: pg.PoolClient, last: Promise<unknown>): Promise<void> {
  * `transact`, and again when another transaction came between: a deadlock, a serialization failure, or a key that another wrote at
  * the same moment. The second time the work sees what the other wrote, so a request that was sent twice at once is one record.
  */
-export async function transactAgain<T>(
+export async function transactWithRetry<T>(
   pool: Pool,
   work: (ctx: Context) => Promise<T>,
   options: TransactOptions = {},
@@ -99,7 +99,7 @@ export async function transactAgain<T>(
   try {
     return await transact(pool, work, options)
   } catch (error) {
-    if (tries > 1 && isCollision(error)) return transactAgain(pool, work, options, tries - 1)
+    if (tries > 1 && isCollision(error)) return transactWithRetry(pool, work, options, tries - 1)
     throw error
   }
 }
@@ -108,7 +108,7 @@ export async function transactAgain<T>(
 const opening = (caller: Caller, selves: readonly string[], planned: TransactOptions['planned']): string =>
   [
     'begin',
-    walls(caller, selves),
+    rowSecuritySettings(caller, selves),
     ...(planned === undefined ? [] : [`set local plan_cache_mode = ${planCacheMode[planned]}`]),
     ...(clockAhead() === 0 ? [] : [`set local app.clock = '${clockAhead() / 1000}'`]),
   ].join('; ')

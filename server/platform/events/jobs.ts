@@ -7,7 +7,7 @@ import { clockAhead } from '../runtime/clock.ts'
 import type { Context } from '../db/context.ts'
 import { transact } from '../db/transact.ts'
 import { isDatabaseAway, type Pool, sql } from '../db/database.ts'
-import type { Within } from '../operations/handle.ts'
+import type { RunInTransaction } from '../operations/handle.ts'
 import { summaryOf } from '../runtime/log.ts'
 import { loginUrl } from '../db/roles.ts'
 
@@ -27,7 +27,7 @@ export type Job = {
       work(ctx: Context, payload: Record<string, unknown>): Promise<void | 'again'>
     }
   /** With slow work in it: transactions are opened by `within` where they are needed. */
-  | { steps(within: Within, payload: Record<string, unknown>): Promise<void | 'again'> }
+  | { steps(within: RunInTransaction, payload: Record<string, unknown>): Promise<void | 'again'> }
 )
 
 interface Added {
@@ -43,7 +43,7 @@ export async function addJob(ctx: Context, name: string, payload: Record<string,
 }
 
 /** Does one portion of a job. */
-export const doPortion = (pool: Pool, job: Job, payload: Record<string, unknown> = {}): Promise<void | 'again'> =>
+export const runJobBatch = (pool: Pool, job: Job, payload: Record<string, unknown> = {}): Promise<void | 'again'> =>
   'steps' in job ? job.steps((work) => transact(pool, work), payload) : transact(pool, (ctx) => job.work(ctx, payload))
 
 const restartMilliseconds = 2000
@@ -139,7 +139,7 @@ function endUnlessAway(error: unknown): void {
  */
 async function doJob(pool: Pool, job: Job, payload: Record<string, unknown>, log: Logger): Promise<void> {
   try {
-    for (let began = performance.now(); (await doPortion(pool, job, payload)) === 'again'; began = performance.now()) {
+    for (let began = performance.now(); (await runJobBatch(pool, job, payload)) === 'again'; began = performance.now()) {
       await pause((performance.now() - began) * restsAsLong)
     }
   } catch (error) {

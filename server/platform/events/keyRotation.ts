@@ -6,7 +6,7 @@ import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
 import type { Job } from './jobs.ts'
 import type { Secrets } from '../runtime/secrets.ts'
-import type { Placement, Sealed } from '../db/tables.ts'
+import type { TableDefinition, Sealed } from '../db/tables.ts'
 
 /** Rows of one portion. */
 const most = 500
@@ -15,7 +15,7 @@ interface Column extends Sealed {
   table: string
 }
 
-const columnsOf = (tables: readonly Placement[]): Column[] =>
+const columnsOf = (tables: readonly TableDefinition[]): Column[] =>
   tables.flatMap(({ table, sealed = [] }) => sealed.map((one) => ({ table, ...one })))
 const nameOf = ({ table, column }: Column) => `${table}.${column}`
 const ref = (name: string) => sql.ref(name)
@@ -29,7 +29,11 @@ function isOld({ column, hash }: Column, { seal, find }: Secrets['numbers']) {
 }
 
 /** Rows that still bear another key than the present one, by column; those without any are left out. What is counted is looked through again. */
-export async function listOld(ctx: Context, secrets: Secrets, tables: readonly Placement[]): Promise<{ column: string; rows: number }[]> {
+export async function listRowsWithOldKeys(
+  ctx: Context,
+  secrets: Secrets,
+  tables: readonly TableDefinition[],
+): Promise<{ column: string; rows: number }[]> {
   const counted: { column: string; rows: number }[] = []
   for (const one of columnsOf(tables)) {
     const { rows } = await ctx.get(sql<{ rows: number }>`
@@ -87,7 +91,7 @@ async function auditKeys(ctx: Context, { inventory }: Secrets): Promise<void> {
 }
 
 /** How far each column is stands in the database, so that a look costs nothing while no key has changed. */
-export const rekeying = (secrets: Secrets, tables: readonly Placement[]): Job => ({
+export const rekeying = (secrets: Secrets, tables: readonly TableDefinition[]): Job => ({
   name: 'platform.rekey',
   cron: '*/5 * * * *',
   async work(ctx) {

@@ -2,17 +2,17 @@
 import { randomUUID } from 'node:crypto'
 import pg from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { databaseUrl, house, othersEnded, type TestHouse } from '#test-app'
+import { databaseUrl, createTestDatabase, othersEnded, type TestDatabase } from '#test-app'
 import { catchUp, type Context, type Event, lag, openPool, type Pool, type Projection, rebuild, sql, step, transact } from '#platform'
 import { openLog } from '../runtime/log.ts'
 import { Metrics } from '../load/metrics.ts'
 import { runProjections } from './projections.ts'
 
-let place: TestHouse
+let place: TestDatabase
 let pool: Pool
 
 beforeAll(async () => {
-  place = await house()
+  place = await createTestDatabase()
   pool = openPool(place.url, 'jobs', 8)
   await transact(openOwner(), (ctx) =>
     ctx.query(sql`create table public.seen (projection text, number int, primary key (projection, number))`),

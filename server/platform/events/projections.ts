@@ -20,7 +20,7 @@ import { transact } from '../db/transact.ts'
 import { type Pool, type RawBuilder, sql } from '../db/database.ts'
 import { summaryOf } from '../runtime/log.ts'
 import type { Metrics } from '../load/metrics.ts'
-import type { RightOfWay } from '../load/lowPriority.ts'
+import type { LowPriorityScheduler } from '../load/lowPriority.ts'
 
 export interface Event {
   county: string
@@ -186,7 +186,7 @@ export async function catchUp(pool: Pool, projections: readonly Projection[]): P
 export async function rebuild(pool: Pool, projection: Projection): Promise<void> {
   await transact(pool, async (ctx) => {
     await ctx.query(sql`insert into platform.projection (name) values (${projection.name}) on conflict do nothing`)
-    await holdProjection(ctx, projection.name)
+    await lockProjection(ctx, projection.name)
     await projection.reset(ctx)
     if (projection.refills === true) return
     await ctx.query(sql`update platform.projection set transaction = '0', position = 0 where name = ${projection.name}`)
@@ -214,7 +214,7 @@ interface Standing {
 }
 
 /** Asked before what is to be remembered with the mark is read: what changes in between then belongs to the next one. */
-export async function standingOf(ctx: Context, name: string): Promise<Standing> {
+export async function projectionStatus(ctx: Context, name: string): Promise<Standing> {
   const { seconds, mark } = await ctx.get(sql<{ seconds: number | null; mark: string | null }>`
     select (select extract(epoch from platform.moment() - e.at)::float8 from platform.event e
         where ${unread(name)} order by e.transaction, e.position limit 1) as seconds,
@@ -224,13 +224,13 @@ export async function standingOf(ctx: Context, name: string): Promise<Standing> 
 
 /** Seconds that a projection is behind, asked in a transaction of its own. */
 export const lag = async (pool: Pool, name: string): Promise<number> =>
-  (await transact(pool, (ctx) => standingOf(ctx, name), { reads: true })).lag
+  (await transact(pool, (ctx) => projectionStatus(ctx, name), { reads: true })).lag
 
 /**
  * Waits for a running step to end and keeps the projection still until this transaction ends, so that what it keeps can be repaired. Its mark moves:
  * what was remembered before is not right any more.
  */
-export async function holdProjection(ctx: Context, name: string): Promise<void> {
+export async function lockProjection(ctx: Context, name: string): Promise<void> {
   await ctx.query(sql`update platform.projection set moved_at = platform.now() where name = ${name}`)
 }
 
@@ -255,7 +255,7 @@ export function runProjections(
   projections: readonly Projection[],
   log: Logger,
   metrics: Metrics,
-  way?: RightOfWay,
+  way?: LowPriorityScheduler,
 ): { stop(): Promise<void> } {
   const keepers = projections.map((projection) => new Keeper(pool, projection, log, way))
   const rest = new Rest()
@@ -319,12 +319,12 @@ class Keeper {
   readonly projection: Projection
   readonly #pool: Pool
   readonly #log: Logger
-  readonly #way: RightOfWay | undefined
+  readonly #way: LowPriorityScheduler | undefined
   readonly #rest = new Rest()
   readonly #running: Promise<void>
   #stopped = false
 
-  constructor(pool: Pool, projection: Projection, log: Logger, way?: RightOfWay) {
+  constructor(pool: Pool, projection: Projection, log: Logger, way?: LowPriorityScheduler) {
     this.#pool = pool
     this.projection = projection
     this.#log = log

@@ -5,19 +5,19 @@ import { join, relative } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import sharp from 'sharp'
 import { getFile, putFile } from '#contract/portal/files'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
-import { sql, strangers } from '#platform'
+import { createTestApp, type TestApp, type Person } from '#test-app'
+import { sql, anonymousOwner } from '#platform'
 import { recorded, taggedMp3, tone } from '../../test/sound.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let person: Person
 
 beforeAll(async () => {
-  home = await openTestHouse()
-  person = await home.signIn('MEMBER', '甲村党支部')
+  testApp = await createTestApp()
+  person = await testApp.signIn('MEMBER', '甲村党支部')
 })
 
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 const put = (bytes: Buffer, name = 'a.jpg', fileId: string = randomUUID(), by = person) =>
   by.ask(putFile, { params: { fileId }, query: { name }, body: bytes })
@@ -162,7 +162,7 @@ describe('a file', () => {
     const answers = await Promise.all([put(bytes, 'a.jpg', fileId), put(bytes, 'a.jpg', fileId), put(bytes, 'a.jpg', fileId)])
     expect(answers.map((answer) => answer.status)).toEqual([200, 200, 200])
     expect(new Set(answers.map((answer) => JSON.stringify(answer.body))).size).toBe(1)
-    const files = await home.inside((ctx) => ctx.query(sql`select from platform.file where id = ${fileId}`))
+    const files = await testApp.inside((ctx) => ctx.query(sql`select from platform.file where id = ${fileId}`))
     expect(files).toHaveLength(1)
   })
 
@@ -171,7 +171,7 @@ describe('a file', () => {
     const first = await put(bytes)
     expect(await put(await picture(1, 1).png().toBuffer(), 'b.png', idOf(first))).toMatchObject({ status: 409, body: { code: 'ID_TAKEN' } })
     const second = await put(bytes)
-    const blobs = await home.inside((ctx) =>
+    const blobs = await testApp.inside((ctx) =>
       ctx.query(sql`select distinct sha256 from platform.file where id = any(${[idOf(first), idOf(second)]}::uuid[])`),
     )
     expect(blobs).toHaveLength(1)
@@ -179,7 +179,7 @@ describe('a file', () => {
 
   test('belongs to who sent it: to others it does not exist', async () => {
     const answer = await put(await picture().png().toBuffer())
-    const other = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const other = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
     const [theirs, nobodys] = [
       await other.refusal(getFile, { params: { fileId: idOf(answer) } }),
       await other.refusal(getFile, { params: { fileId: randomUUID() } }),
@@ -190,50 +190,50 @@ describe('a file', () => {
   })
 
   test('beyond the space of an account is refused', async () => {
-    const full = await home.signIn('MEMBER', '甲村党支部')
+    const full = await testApp.signIn('MEMBER', '甲村党支部')
     const first = await put(await picture().png().toBuffer(), 'a', randomUUID(), full)
-    await home.inside((ctx) => ctx.query(sql`update platform.file set bytes = ${2 * 1024 ** 3} where id = ${idOf(first)}`))
+    await testApp.inside((ctx) => ctx.query(sql`update platform.file set bytes = ${2 * 1024 ** 3} where id = ${idOf(first)}`))
     expect(await put(await picture().png().toBuffer(), 'b', randomUUID(), full)).toMatchObject({ body: { code: 'QUOTA_FULL' } })
   })
 
   test('is served so that no browser takes it for a page', async () => {
     const answer = await put(await picture().png().toBuffer())
-    const { headers } = await home.house.app.inject({ url: `/api/files/${idOf(answer)}/content`, headers: person.headers })
+    const { headers } = await testApp.app.http.inject({ url: `/api/files/${idOf(answer)}/content`, headers: person.headers })
     expect(headers).toMatchObject({ 'content-type': 'image/png', 'x-content-type-options': 'nosniff', 'cache-control': 'no-store' })
     expect(headers['content-security-policy']).toContain("default-src 'none'")
   })
 })
 
 test('what strangers send lies apart, counts against all of them together, and takes no space from anybody else', async () => {
-  const { files } = home.house.services
+  const { files } = testApp.app.services
   const keep = async (fileId: string, side: number) => {
-    const prepared = await files.prepare(await picture(side, side).png().toBuffer(), strangers)
-    return home.inside((ctx) => files.put(ctx, fileId, 'a.png', prepared, strangers))
+    const prepared = await files.prepare(await picture(side, side).png().toBuffer(), anonymousOwner)
+    return testApp.inside((ctx) => files.put(ctx, fileId, 'a.png', prepared, anonymousOwner))
   }
   const fileId = randomUUID()
   await keep(fileId, 5)
-  const { path } = await home.inside((ctx) => files.openHeld(ctx, fileId))
-  expect(relative(home.dataDir, path)).toMatch(/^files.strangers/)
+  const { path } = await testApp.inside((ctx) => files.openHeld(ctx, fileId))
+  expect(relative(testApp.dataDir, path)).toMatch(/^files.strangers/)
   expect((await stat(path)).size).toBeGreaterThan(0)
-  await home.inside((ctx) => ctx.query(sql`update platform.file set bytes = ${20 * 1024 ** 3} where id = ${fileId}`))
+  await testApp.inside((ctx) => ctx.query(sql`update platform.file set bytes = ${20 * 1024 ** 3} where id = ${fileId}`))
   await expect(keep(randomUUID(), 6)).rejects.toThrow('QUOTA_FULL')
   expect(await put(await picture(7, 7).png().toBuffer())).toMatchObject({ status: 200 })
 })
 
 test('what was sent and then refused is gone from the disk after a day; what is kept stays', async () => {
-  const { files } = home.house.services
+  const { files } = testApp.app.services
   const bytes = await picture(51, 52).png().toBuffer()
   const kept = await put(bytes)
-  const { path } = await home.inside((ctx) => files.openHeld(ctx, idOf(kept)))
+  const { path } = await testApp.inside((ctx) => files.openHeld(ctx, idOf(kept)))
   const refused = await picture(53, 54).png().toBuffer()
   expect(await put(refused, 'b.png', idOf(kept))).toMatchObject({ status: 409 })
   // On disk already, though no record names it: sent by somebody whose request broke off.
   const { sha256 } = await files.prepare(refused)
-  const beside = join(home.dataDir, 'files', sha256.slice(0, 2), sha256)
-  const sweep = () => files.sweep((work) => home.inside(work))
+  const beside = join(testApp.dataDir, 'files', sha256.slice(0, 2), sha256)
+  const sweep = () => files.sweep((work) => testApp.inside(work))
   // The file system stamps files with the real time, also when the test's clock is shifted.
-  for (const folderEntry of await readdir(join(home.dataDir, 'files'), { recursive: true }))
-    await utimes(join(home.dataDir, 'files', folderEntry), new Date(), new Date())
+  for (const folderEntry of await readdir(join(testApp.dataDir, 'files'), { recursive: true }))
+    await utimes(join(testApp.dataDir, 'files', folderEntry), new Date(), new Date())
   await sweep()
   expect((await stat(beside)).size).toBeGreaterThan(0)
   const yesterday = new Date(Date.now() - 25 * 3_600_000)

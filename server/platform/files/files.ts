@@ -7,24 +7,24 @@ import { type Readable, Transform } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import sharp from 'sharp'
 import type { Context } from '../db/context.ts'
-import { outsideTransactions } from '../db/transact.ts'
+import { assertNoTransaction } from '../db/transact.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
-import { cannot, DomainError, wrong } from '../runtime/errors.ts'
-import type { Within } from '../operations/handle.ts'
-import type { KeptFile } from '../operations/ranges.ts'
+import { domainError, DomainError, validationError } from '../runtime/errors.ts'
+import type { RunInTransaction } from '../operations/handle.ts'
+import type { FileOnDisk } from '../operations/ranges.ts'
 import type { Rewritten } from './mediaMetadata.ts'
-import { Thread } from '../load/workerThread.ts'
+import { WorkerThread } from '../load/workerThread.ts'
 
 // Only what is accepted can be decoded at all, whatever a file pretends to be.
 sharp.block({ operation: ['VipsForeignLoad'] })
 sharp.unblock({ operation: ['VipsForeignLoadJpeg', 'VipsForeignLoadPng', 'VipsForeignLoadWebp'] })
 
 /** Whose is what comes from people who have not signed in: a folder and a space of their own, so that they never fill those of others. */
-export const strangers = 'ffffffff-ffff-4fff-bfff-ffffffffffff'
+export const anonymousOwner = 'ffffffff-ffff-4fff-bfff-ffffffffffff'
 /** Whose it is once a record holds it: it stays in their folder, and no longer takes their space. */
 export const ofRecords = 'ffffffff-ffff-4fff-bfff-fffffffffffe'
 /** Bytes one account may keep, and all strangers together. */
-const quotaOf = (accountId: string): number => (accountId === strangers ? 20 : 2) * 1024 ** 3
+const quotaOf = (accountId: string): number => (accountId === anonymousOwner ? 20 : 2) * 1024 ** 3
 const mostPixels = 50_000_000
 /** Of strangers, who all stand in one line: only a JPEG is made smaller while it is read. */
 const mostOtherPixels = 4_000_000
@@ -47,7 +47,7 @@ export interface StoredFile {
 export type MadeFile = Pick<StoredFile, 'id' | 'name' | 'mediaType'>
 
 /** Sound and video are written anew beside everything else. */
-const rewriting = new Thread<Uint8Array, Rewritten>(new URL('./mediaMetadata.ts', import.meta.url), 'a recording', 15_000)
+const rewriting = new WorkerThread<Uint8Array, Rewritten>(new URL('./mediaMetadata.ts', import.meta.url), 'a recording', 15_000)
 
 /** Photos in a box like that of a video: HEIC of iPhones and some others, AVIF. */
 const photosInBoxes = new Set(['heic', 'heix', 'heim', 'heis', 'hevc', 'hevx', 'mif1', 'msf1', 'avif', 'avis'])
@@ -180,18 +180,18 @@ export class Files {
   }
 
   #path(sha256: string, accountId: string): string {
-    return join(this.#folder, ...([strangers, ofRecords].includes(accountId) ? ['strangers'] : []), sha256.slice(0, 2), sha256)
+    return join(this.#folder, ...([anonymousOwner, ofRecords].includes(accountId) ? ['strangers'] : []), sha256.slice(0, 2), sha256)
   }
 
   /**
    * Judges what was sent and puts it on disk, outside any transaction.
-   * @param accountId whose it will be; only `strangers` makes a difference
+   * @param accountId whose it will be; only `anonymousOwner` makes a difference
    * @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE
    */
   async prepare(sent: Buffer, accountId = theHouse): Promise<Prepared> {
-    outsideTransactions('a file')
-    const { mediaType, content } = await keepable(sent, accountId === strangers)
-    if (accountId === strangers && !/^(image|audio)\//.test(mediaType)) throw refuseOfStrangers()
+    assertNoTransaction('a file')
+    const { mediaType, content } = await keepable(sent, accountId === anonymousOwner)
+    if (accountId === anonymousOwner && !/^(image|audio)\//.test(mediaType)) throw refuseOfStrangers()
     const sha256 = createHash('sha256').update(content).digest('hex')
     await this.#store(this.#path(sha256, accountId), content)
     return { mediaType, bytes: content.length, sha256, source: createHash('sha256').update(sent).digest() }
@@ -220,7 +220,7 @@ export class Files {
       }>`select coalesce(sum(bytes), 0)::bigint as used from platform.file where account_id = ${accountId} and not of_office`,
     )
     if (used + sent.bytes <= quotaOf(accountId)) return undefined
-    throw cannot('QUOTA_FULL', '您的文件空间已满，请先删除不用的文件。', 'Your file space is full; delete what you no longer need.')
+    throw domainError('QUOTA_FULL', '您的文件空间已满，请先删除不用的文件。', 'Your file space is full; delete what you no longer need.')
   }
 
   /**
@@ -244,7 +244,7 @@ export class Files {
    * Puts a file on disk that the house itself makes, of whatever type. Written as it comes, never whole in memory, outside any transaction.
    */
   async make(made: MadeFile, content: Readable): Promise<StoredFile> {
-    outsideTransactions('a file')
+    assertNoTransaction('a file')
     await mkdir(this.#folder, forOwner)
     const beside = join(this.#folder, `making-${made.id}`)
     const hash = createHash('sha256')
@@ -272,17 +272,17 @@ export class Files {
   }
 
   /** A file its owner asks for. @throws DomainError NOT_FOUND */
-  open(ctx: Context, id: string): Promise<KeptFile> {
+  open(ctx: Context, id: string): Promise<FileOnDisk> {
     return this.#find(ctx, sql`id = ${id} and account_id = ${ctx.account.id}`)
   }
 
   /** A file some record holds, whoever sent it; that the caller may read the record is checked before. @throws DomainError NOT_FOUND */
-  openHeld(ctx: Context, id: string): Promise<KeptFile> {
+  openHeld(ctx: Context, id: string): Promise<FileOnDisk> {
     return this.#find(ctx, sql`id = ${id}`)
   }
 
-  async #find(ctx: Context, which: RawBuilder<unknown>): Promise<KeptFile> {
-    const { accountId, ...rest } = await ctx.get(sql<Omit<KeptFile, 'path'> & { accountId: string }>`
+  async #find(ctx: Context, which: RawBuilder<unknown>): Promise<FileOnDisk> {
+    const { accountId, ...rest } = await ctx.get(sql<Omit<FileOnDisk, 'path'> & { accountId: string }>`
       select encode(sha256, 'hex') as sha256, bytes, media_type, account_id from platform.file where ${which}`)
     return { path: this.#path(rest.sha256, accountId), ...rest }
   }
@@ -291,7 +291,7 @@ export class Files {
    * Deletes what has lain here for a day and no record names: sent and then refused, or left by a process that died.
    * @returns how many files
    */
-  async sweep(within: Within): Promise<number> {
+  async sweep(within: RunInTransaction): Promise<number> {
     let gone = 0
     for (const place of ['', 'strangers'])
       for (const part of await namesIn(join(this.#folder, place))) {
@@ -330,14 +330,19 @@ export class Files {
  * What somebody puts into a record is their own, or stands in it already.
  * @throws DomainError INVALID naming the first file that is not, in `body.fileIds`
  */
-export async function mustOwnFiles(ctx: Context, fileIds: readonly string[], held: readonly string[]): Promise<void> {
+export async function assertOwnsFiles(ctx: Context, fileIds: readonly string[], held: readonly string[]): Promise<void> {
   const added = fileIds.filter((id) => !held.includes(id))
   if (added.length === 0) return
   const own = await ctx.query(sql<{ id: string }>`
     select id from platform.file where id = any(${added}::uuid[]) and account_id = ${ctx.account.id}`)
   const missing = fileIds.findIndex((id) => added.includes(id) && !own.some((file) => file.id === id))
   if (missing < 0) return
-  throw wrong('INVALID', `body.fileIds.${missing}`, '没有找到这个文件，请重新上传。', 'There is no such file of yours; upload it again.')
+  throw validationError(
+    'INVALID',
+    `body.fileIds.${missing}`,
+    '没有找到这个文件，请重新上传。',
+    'There is no such file of yours; upload it again.',
+  )
 }
 
 /** A clerk scans all day: what a record of the office has taken leaves their own space. */
@@ -345,15 +350,15 @@ export const leaveToOffice = (ctx: Context, ids: readonly string[]): Promise<unk
   ctx.query(sql`update platform.file set of_office = true where id = any(${ids}::uuid[]) and account_id = ${ctx.account.id}`)
 
 /** A record takes files that strangers sent; no other record can take them after it. @returns those that were there */
-export const holdStrangersFiles = async (ctx: Context, ids: readonly string[]): Promise<MadeFile[]> =>
+export const claimAnonymousFiles = async (ctx: Context, ids: readonly string[]): Promise<MadeFile[]> =>
   ids.length === 0
     ? []
     : ctx.query(sql<MadeFile>`
-    update platform.file set account_id = ${ofRecords}, source_sha256 = sha256 where id = any(${ids}::uuid[]) and account_id = ${strangers}
+    update platform.file set account_id = ${ofRecords}, source_sha256 = sha256 where id = any(${ids}::uuid[]) and account_id = ${anonymousOwner}
     returning id, name, media_type`)
 
 /** Deletes files; their bytes follow in the night, once nobody else has the same. @param which SQL: a condition on `platform.file` */
-export async function forgetFiles(ctx: Context, which: RawBuilder<unknown>): Promise<void> {
+export async function deleteFiles(ctx: Context, which: RawBuilder<unknown>): Promise<void> {
   const gone = await ctx.query(sql<{ sha256: Buffer }>`delete from platform.file where ${which} returning sha256`)
   await ctx.query(sql`
     delete from platform.blob b where b.sha256 = any(${gone.map(({ sha256 }) => sha256)}::bytea[])

@@ -42,7 +42,7 @@ const stopped = {
 }
 
 /** Any failure as a code with its sentence; what nobody thought of is UNEXPECTED and keeps its cause for the log. */
-export function translate(error: unknown): DomainError {
+export function toDomainError(error: unknown): DomainError {
   if (error instanceof DomainError) return error
   const code = byCode[String(codeOf(error))]
   if (code !== undefined) return new DomainError(code)

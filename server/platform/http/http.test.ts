@@ -6,20 +6,20 @@ import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { me, requestCode, revokeSession, signIn, signOut } from '#contract/portal/identity'
 import { putNotificationChoices } from '#contract/portal/notifications'
-import { openTestHouse, type OpenTestHouse, type Person, type Problem } from '#test-app'
+import { createTestApp, type TestApp, type Person, type Problem } from '#test-app'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let person: Person
 let port: number
 
 beforeAll(async () => {
-  home = await openTestHouse()
-  person = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
-  await home.house.app.listen({ port: 0, host: '127.0.0.1' })
-  port = (home.house.app.server.address() as AddressInfo).port
+  testApp = await createTestApp()
+  person = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
+  await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
+  port = (testApp.app.http.server.address() as AddressInfo).port
 })
 
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 interface Sent {
   method?: string
@@ -29,7 +29,7 @@ interface Sent {
 
 /** Sends a request to the choices of reminders, or wherever, as it is written here. */
 async function send({ method = 'PUT', headers = {}, body }: Sent, path = '/api/me/notification-choices') {
-  const answer = await home.house.app.inject({
+  const answer = await testApp.app.http.inject({
     method: method as 'PUT',
     url: path,
     headers: { ...person.headers, ...(body === undefined ? {} : { 'content-type': 'application/json' }), ...headers },
@@ -114,12 +114,12 @@ describe('a body', () => {
       status: 400,
       problem: { code: 'INVALID', fields: [{ path: 'body' }] },
     })
-    const other = await home.signIn('MEMBER', '甲村党支部')
+    const other = await testApp.signIn('MEMBER', '甲村党支部')
     expect(await other.call(signOut, { body: {} as never })).toEqual({ done: true })
   })
 
   test('of twenty megabytes is not read at all from somebody unknown', async () => {
-    const answer = await home.house.app.inject({
+    const answer = await testApp.app.http.inject({
       method: 'PUT',
       url: `/api/files/${randomUUID()}?name=a.jpg`,
       headers: { 'content-type': 'application/octet-stream' },
@@ -196,7 +196,7 @@ describe('a request', () => {
   })
 
   test('in a post that is not held is refused where a post is needed', async () => {
-    const path = `/api/organisations/${home.node('甲村党支部').id}`
+    const path = `/api/organisations/${testApp.node('甲村党支部').id}`
     expect(await send({ method: 'GET', headers: { 'x-post': randomUUID() } }, path)).toMatchObject({
       status: 403,
       problem: { code: 'NOT_ALLOWED' },
@@ -231,14 +231,14 @@ describe('an answer', () => {
 
   test('sets the cookie for this site and programs only', async () => {
     const phone = '19900009999'
-    await home.stranger.call(requestCode, { body: { phone } })
-    expect(await home.stranger.refusal(signIn, { body: { phone, code: '000000', deviceId: randomUUID() } })).toMatchObject({
+    await testApp.stranger.call(requestCode, { body: { phone } })
+    expect(await testApp.stranger.refusal(signIn, { body: { phone, code: '000000', deviceId: randomUUID() } })).toMatchObject({
       code: 'SIGN_IN_REFUSED',
     })
-    const answer = await home.house.app.inject({
+    const answer = await testApp.app.http.inject({
       method: 'POST',
       url: '/api/sign-out',
-      headers: (await home.signIn('MEMBER', '甲村党支部')).headers,
+      headers: (await testApp.signIn('MEMBER', '甲村党支部')).headers,
     })
     expect(answer.headers['set-cookie']).toBe('yigongli=out; Path=/; HttpOnly; SameSite=Strict; Max-Age=0')
   })

@@ -16,22 +16,22 @@ import type { Caller } from '../db/caller.ts'
 import { carrier } from './response.ts'
 import { clockAhead } from '../runtime/clock.ts'
 import type { Context, Pause } from '../db/context.ts'
-import { transact, transactAgain } from '../db/transact.ts'
+import { transact, transactWithRetry } from '../db/transact.ts'
 import type { Pool } from '../db/database.ts'
 import { DomainError } from '../runtime/errors.ts'
-import type { Call, Handled, Limit, Within } from '../operations/handle.ts'
-import type { RememberedHierarchy } from '../db/hierarchy.ts'
+import type { Call, RouteHandler, Limit, RunInTransaction } from '../operations/handle.ts'
+import type { CachedHierarchy } from '../db/hierarchy.ts'
 import type { Metrics } from '../load/metrics.ts'
 import { Origin } from '../runtime/origin.ts'
-import { languageOf, pathOf, present, presentOften, presentToSocket, protectiveHeaders, translate } from './errorResponse.ts'
-import type { RightOfWay } from '../load/lowPriority.ts'
-import { Room } from '../load/quota.ts'
+import { languageOf, pathOf, present, presentOften, presentToSocket, protectiveHeaders, toDomainError } from './errorResponse.ts'
+import type { LowPriorityScheduler } from '../load/lowPriority.ts'
+import { Quota } from '../load/quota.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import type { Sessions } from '../auth/sessions.ts'
 import { openStream } from './sse.ts'
-import { attempt, Budget } from '../load/rateLimit.ts'
-import { Turns } from '../load/fairQueue.ts'
-import { judgeAddress, judgeAnswer, judgeBody } from '../operations/validate.ts'
+import { rateLimit, Budget } from '../load/rateLimit.ts'
+import { FairQueue } from '../load/fairQueue.ts'
+import { validateUrl, validateResponse, validateBody } from '../operations/validate.ts'
 
 /** Of one question that anybody may ask: fewer than strangers have connections, and each network in its turn. */
 const strangersLimit: Limit = { atOnce: 3, mostWaiting: 500 }
@@ -66,10 +66,10 @@ export interface HttpParts {
   strangersPool: Pool
   sessions: Sessions
   secrets: Secrets
-  hierarchy: RememberedHierarchy
+  hierarchy: CachedHierarchy
   log: Logger
   metrics: Metrics
-  rightOfWay: RightOfWay
+  lowPriority: LowPriorityScheduler
   /** Scheme and host people use; undefined: this machine only. */
   publicUrl: string | undefined
   /** Addresses of proxies in front: only they are believed when they say for whom they ask. */
@@ -79,7 +79,7 @@ export interface HttpParts {
 }
 
 /** Builds the server from what the modules handle. @throws Error when an operation has no handler or two */
-export function buildHttp(parts: HttpParts, operations: readonly Operation[], handled: readonly Handled[]): FastifyInstance {
+export function buildHttp(parts: HttpParts, operations: readonly Operation[], handled: readonly RouteHandler[]): FastifyInstance {
   const { log } = parts
   const app = fastify({
     logger: false,
@@ -89,7 +89,7 @@ export function buildHttp(parts: HttpParts, operations: readonly Operation[], ha
     requestTimeout: requestMilliseconds,
     trustProxy: [...parts.proxies],
     clientErrorHandler: presentToSocket,
-    frameworkErrors: (error, request, reply) => present(reply, translate(error), languageOf(request), log, ''),
+    frameworkErrors: (error, request, reply) => present(reply, toDomainError(error), languageOf(request), log, ''),
   })
   // Read and judged by the operation, once it is known who asks.
   app.removeAllContentTypeParsers()
@@ -101,11 +101,11 @@ export function buildHttp(parts: HttpParts, operations: readonly Operation[], ha
     ...parts,
     origin: new Origin(app, parts.publicUrl),
     budget: new Budget(),
-    inWork: { staff: new Room(...mostInWork.staff), known: new Room(...mostInWork.known), strangers: new Room(...mostInWork.strangers) },
-    sent: { staff: new Room(...mostSent.staff), strangers: new Room(...mostSent.strangers) },
+    inWork: { staff: new Quota(...mostInWork.staff), known: new Quota(...mostInWork.known), strangers: new Quota(...mostInWork.strangers) },
+    sent: { staff: new Quota(...mostSent.staff), strangers: new Quota(...mostSent.strangers) },
     turns: {
-      staff: new Turns(Math.max(1, parts.pool.size - spare), mostInWork.staff[0], mostOfOne),
-      strangers: new Turns(parts.strangersPool.size, mostInWork.strangers[0], mostOfOne),
+      staff: new FairQueue(Math.max(1, parts.pool.size - spare), mostInWork.staff[0], mostOfOne),
+      strangers: new FairQueue(parts.strangersPool.size, mostInWork.strangers[0], mostOfOne),
     },
   }
   const byId = new Map(handled.map((h) => [h.operation.id, h]))
@@ -116,7 +116,7 @@ export function buildHttp(parts: HttpParts, operations: readonly Operation[], ha
     route(app, door, h)
   }
   app.setNotFoundHandler((request, reply) => present(reply, new DomainError('NOT_FOUND'), languageOf(request), log, pathOf(request)))
-  app.setErrorHandler((error, request, reply) => present(reply, translate(error), languageOf(request), log, pathOf(request)))
+  app.setErrorHandler((error, request, reply) => present(reply, toDomainError(error), languageOf(request), log, pathOf(request)))
   return app
 }
 
@@ -124,10 +124,10 @@ interface Door extends HttpParts {
   origin: Origin
   budget: Budget
   /** `known`: nobody has signed in yet, on a device where somebody has before. Strangers, however many come, leave them theirs. */
-  inWork: Record<keyof typeof mostInWork, Room>
-  sent: Record<Side, Room>
+  inWork: Record<keyof typeof mostInWork, Quota>
+  sent: Record<Side, Quota>
   /** For the connections of each pool. */
-  turns: Record<Side, Turns>
+  turns: Record<Side, FairQueue>
 }
 
 const sideOf = ({ access }: Operation): Side => ('public' in access || 'secret' in access ? 'strangers' : 'staff')
@@ -137,7 +137,7 @@ type Asker = Pick<Call<Operation>, 'caller' | 'network' | 'device'>
 /** Who takes a turn. */
 const whoOf = ({ caller, network, device }: Asker): string => caller.account?.id ?? (device.isKnown ? device.id : network)
 
-function route(app: FastifyInstance, parts: Door, handled: Handled): void {
+function route(app: FastifyInstance, parts: Door, handled: RouteHandler): void {
   const { operation } = handled
   const side = sideOf(operation)
   const { run, flooded } = runner(parts, handled)
@@ -150,13 +150,13 @@ function route(app: FastifyInstance, parts: Door, handled: Handled): void {
     // A question for the headers of a stream would never end.
     exposeHeadRoute: handled.kind !== 'stream',
     errorHandler: (error, request, reply) =>
-      present(reply, translate(error), languageOf(request), parts.log, pathOf(request), handled.refusal),
+      present(reply, toDomainError(error), languageOf(request), parts.log, pathOf(request), handled.refusal),
     handler: async (request, reply) => {
       const started = process.hrtime.bigint()
       try {
         await serve(request, reply)
       } catch (error) {
-        present(reply, translate(error), languageOf(request), parts.log, operation.id, handled.refusal)
+        present(reply, toDomainError(error), languageOf(request), parts.log, operation.id, handled.refusal)
       } finally {
         parts.metrics.request(operation.id, reply.statusCode, Number(process.hrtime.bigint() - started) / 1e9)
       }
@@ -198,13 +198,13 @@ function route(app: FastifyInstance, parts: Door, handled: Handled): void {
   async function answer(request: FastifyRequest, reply: FastifyReply, asker: Asker, language: 'zh' | 'en'): Promise<void> {
     const { caller } = asker
     if (side === 'strangers' && caller.account === null) parts.budget.take(`${operation.id} ${whoOf(asker)}`)
-    const address = judgeAddress(operation, request.params, queryOf(request), language)
+    const address = validateUrl(operation, request.params, queryOf(request), language)
     const mayStill = (who: Caller) => authorize(operation, who, address, (id) => find(parts, whoOf({ ...asker, caller: who }), id))
     const node = await mayStill(caller).catch((error: unknown) => refuseBeyond(parts, operation, caller, address, error))
     const carried = carrier(parts.origin.isSecure, request, reply)
     const call = {
       ...address,
-      body: judgeBody(operation, request.body, language),
+      body: validateBody(operation, request.body, language),
       node,
       ...asker,
       origin: String(parts.origin),
@@ -222,14 +222,14 @@ function route(app: FastifyInstance, parts: Door, handled: Handled): void {
         (channel) => handled.work(call, channel),
       )
     }
-    const isDone = operation.nameless === true ? undefined : parts.rightOfWay.claim()
+    const isDone = operation.nameless === true ? undefined : parts.lowPriority.claim()
     const result = await run(call).finally(isDone)
     reply.headers(protectiveHeaders)
     // Phones set their clocks by it, and Node would tell the real time.
     if (clockAhead() !== 0) reply.header('date', new Date().toUTCString())
     if (operation.anySite === true) reply.headers({ 'access-control-allow-origin': '*', 'cross-origin-resource-policy': 'cross-origin' })
     if (carried.send()) return
-    if (parts.checkAnswers) judgeAnswer(operation, result)
+    if (parts.checkAnswers) validateResponse(operation, result)
     reply.type('application/json; charset=utf-8').send(JSON.stringify(result))
   }
 }
@@ -239,7 +239,7 @@ const announced = ({ headers }: FastifyRequest): number =>
   headers['transfer-encoding'] === undefined ? Number(headers['content-length'] ?? 0) : Infinity
 
 /** Whoever finds the line full is refused before anything of theirs is read. */
-function turnAway({ metrics }: Door, { id }: Operation, line: Turns, bodyLimit: number): onRequestHookHandler {
+function turnAway({ metrics }: Door, { id }: Operation, line: FairQueue, bodyLimit: number): onRequestHookHandler {
   const refuse = presentOften(id)
   return (request, reply, goOn) => {
     const refusal = line.refusalOf(networkOf(request.ip))
@@ -254,10 +254,10 @@ function turnAway({ metrics }: Door, { id }: Operation, line: Turns, bodyLimit: 
 interface Runner {
   run: (call: Call<Operation>) => Promise<unknown>
   /** Of work that gives way: its line, which a flood keeps full. */
-  flooded?: Turns
+  flooded?: FairQueue
 }
 
-function runner(parts: Door, handled: Handled): Runner {
+function runner(parts: Door, handled: RouteHandler): Runner {
   const side = sideOf(handled.operation)
   const pool = side === 'strangers' ? parts.strangersPool : parts.pool
   if (handled.kind === 'batch') {
@@ -271,12 +271,12 @@ function runner(parts: Door, handled: Handled): Runner {
     ...(isListInScope(handled.operation) ? { planned: 'each' as const } : {}),
   }
   const within =
-    (call: Call<Operation>, pause?: Pause): Within =>
+    (call: Call<Operation>, pause?: Pause): RunInTransaction =>
     (work) => {
       const until = Date.now() + patienceMilliseconds
       return parts.turns[side].run(whoOf(call), async () => {
         if (Date.now() > until) throw new DomainError('BUSY', { retryAfter: 5 })
-        return transactAgain(pool, work, { caller: call.caller, pause, ...options })
+        return transactWithRetry(pool, work, { caller: call.caller, pause, ...options })
       })
     }
   const run =
@@ -285,12 +285,12 @@ function runner(parts: Door, handled: Handled): Runner {
       : (call: Call<Operation>, pause?: Pause) => within(call, pause)((ctx) => handled.work(ctx, call))
   const limit = handled.limit ?? (side === 'strangers' ? strangersLimit : undefined)
   if (limit === undefined) return { run }
-  const turns = new Turns(limit.atOnce, limit.mostWaiting)
+  const turns = new FairQueue(limit.atOnce, limit.mostWaiting)
   if (limit.givesWay !== undefined) {
-    const paced = parts.rightOfWay.giveWay(limit.givesWay.restPerWork, run)
+    const paced = parts.lowPriority.giveWay(limit.givesWay.restPerWork, run)
     return { run: (call) => turns.run(call.network, () => paced(call)), flooded: turns }
   }
-  const ofKnown = new Turns(limit.atOnce, limit.mostWaiting)
+  const ofKnown = new FairQueue(limit.atOnce, limit.mostWaiting)
   return { run: (call) => (side === 'strangers' && call.device.isKnown ? ofKnown : turns).run(whoOf(call), () => run(call)) }
 }
 
@@ -313,10 +313,10 @@ async function refuseBeyond(
   if (account !== null && post !== null && 'within' in access && error instanceof DomainError && error.code === 'NOT_FOUND') {
     const asked = (params as Record<string, string>)[access.within]
     const record = async (ctx: Context) => {
-      await attempt(ctx, 'beyond', secrets.passing('account', account.id), beyondAnHour, 3600)
+      await rateLimit(ctx, 'beyond', secrets.passing('account', account.id), beyondAnHour, 3600)
       ctx.audit({ operation: id, county: post.node.county, subjectId: asked ?? null, rows: 0 })
     }
-    await turns.staff.run(account.id, () => transactAgain(pool, record, { caller }))
+    await turns.staff.run(account.id, () => transactWithRetry(pool, record, { caller }))
   }
   throw error
 }

@@ -1,13 +1,13 @@
 /** What an answer carries beside its JSON: cookies, bytes, a kept file and its name. */
 import type { FastifyReply, FastifyRequest } from 'fastify'
-import type { Answer } from '../operations/handle.ts'
-import { type KeptFile, sendKept } from '../operations/ranges.ts'
+import type { ResponseExtras } from '../operations/handle.ts'
+import { type FileOnDisk, sendKept } from '../operations/ranges.ts'
 
 /** Keeps cookies and bytes until the transaction is committed: a refused or repeated work leaves none behind. */
-export function carrier(isSecure: boolean, request: FastifyRequest, reply: FastifyReply): { answer: Answer; send(): boolean } {
+export function carrier(isSecure: boolean, request: FastifyRequest, reply: FastifyReply): { answer: ResponseExtras; send(): boolean } {
   const cookies = new Map<string, string>()
   let content: { bytes: Buffer; mediaType: string } | undefined
-  let file: KeptFile | undefined
+  let file: FileOnDisk | undefined
   let called: string | undefined
   return {
     answer: {

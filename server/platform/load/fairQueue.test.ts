@@ -1,7 +1,7 @@
 /** Given few places: whoever asks for much waits behind themselves. Seen to fail: with one queue for all, where 46 papers of one shut out everybody. */
 import { expect, test } from 'vitest'
 import { DomainError } from '../runtime/errors.ts'
-import { Turns } from './fairQueue.ts'
+import { FairQueue } from './fairQueue.ts'
 
 /** Work that ends when it is told to. */
 function held() {
@@ -23,7 +23,7 @@ function held() {
 const refusedOf = (results: PromiseSettledResult<string>[]) => results.filter(({ status }) => status === 'rejected').length
 
 test('one who asks for 46 is refused the rest, and others are served in between', async () => {
-  const turns = new Turns(2, 40)
+  const turns = new FairQueue(2, 40)
   const job = held()
   const many = Array.from({ length: 46 }, (_, n) => turns.run('one', job.work(`one ${n}`)))
   const settled = Promise.allSettled(many)
@@ -40,7 +40,7 @@ test('one who asks for 46 is refused the rest, and others are served in between'
 })
 
 test('turns go round: whoever has had one waits behind the others', async () => {
-  const turns = new Turns(1, 40)
+  const turns = new FairQueue(1, 40)
   const job = held()
   const all = ['a', 'a', 'a', 'b', 'b', 'c'].map((who, n) => turns.run(who, job.work(`${who}${n}`)))
   for (let n = 0; n < 6; n += 1) await job.endFirst()
@@ -49,7 +49,7 @@ test('turns go round: whoever has had one waits behind the others', async () => 
 })
 
 test('when everybody waits, newcomers are asked to come back', async () => {
-  const turns = new Turns(1, 4)
+  const turns = new FairQueue(1, 4)
   const job = held()
   const all = ['a', 'b', 'c', 'd', 'e'].map((who) => turns.run(who, job.work(who)))
   await expect(turns.run('f', job.work('f'))).rejects.toEqual(new DomainError('BUSY', { retryAfter: 5 }))

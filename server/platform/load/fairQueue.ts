@@ -65,7 +65,7 @@ export class Line<T> {
   }
 }
 
-export class Turns {
+export class FairQueue {
   readonly #atOnce: number
   readonly #mostOfOne: number
   readonly #line: Line<() => void>

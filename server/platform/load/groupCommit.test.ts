@@ -2,17 +2,17 @@
 import { randomUUID } from 'node:crypto'
 import pg from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { house, type TestHouse } from '#test-app'
+import { createTestDatabase, type TestDatabase } from '#test-app'
 import { type Context, DomainError, openPool, type Pool, sql } from '#platform'
 import { Batch } from './groupCommit.ts'
-import { translate } from '../http/errorResponse.ts'
+import { toDomainError } from '../http/errorResponse.ts'
 
-let place: TestHouse
+let place: TestDatabase
 let pool: Pool
 let owner: pg.Client
 
 beforeAll(async () => {
-  place = await house()
+  place = await createTestDatabase()
   pool = openPool(place.url, 'app', 4)
   owner = new pg.Client({ connectionString: place.url })
   await owner.connect()
@@ -35,7 +35,7 @@ async function mark(ctx: Context, numbers: number[], poison = -1): Promise<(stri
   return numbers.map((n) => (n % 10 === 0 ? new DomainError('WRONG_STATE') : `marked ${n}`))
 }
 
-const outcome = (answer: Promise<unknown>) => answer.then(String, (error: unknown) => translate(error).code)
+const outcome = (answer: Promise<unknown>) => answer.then(String, (error: unknown) => toDomainError(error).code)
 const numbers = (from: number, until: number) => Array.from({ length: until - from }, (_, i) => from + i)
 const nobody = () => null
 

@@ -1,6 +1,6 @@
 /** Group commit: what arrives while a group is being committed forms the next one. Whoever sends much waits behind themselves. */
 import type { Context } from '../db/context.ts'
-import { transactAgain } from '../db/transact.ts'
+import { transactWithRetry } from '../db/transact.ts'
 import { isDatabaseAway, type Pool } from '../db/database.ts'
 import { DomainError } from '../runtime/errors.ts'
 import { Line } from './fairQueue.ts'
@@ -77,7 +77,7 @@ export class Batch<In, Out> {
 
   #attempt(inputs: In[]): Promise<(Out | DomainError)[]> {
     const selves = inputs.flatMap((input) => this.#selfOf(input) ?? [])
-    return transactAgain(
+    return transactWithRetry(
       this.#pool,
       async (ctx) => {
         const outcomes = await this.#work(ctx, inputs)

@@ -1,14 +1,14 @@
 /** Given a clock that is moved by hand: what gives way goes in the gaps, rests, and is never kept for ever. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { Pause } from '../db/context.ts'
-import { RightOfWay } from './lowPriority.ts'
+import { LowPriorityScheduler } from './lowPriority.ts'
 
-let way: RightOfWay
+let way: LowPriorityScheduler
 let done: number
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setImmediate', 'performance'] })
-  way = new RightOfWay()
+  way = new LowPriorityScheduler()
   done = 0
 })
 afterEach(() => void vi.useRealTimers())

@@ -14,7 +14,7 @@ const patienceMilliseconds = 300
 /** Projections have read what happened by then. */
 const followedMilliseconds = 1500
 
-export class RightOfWay {
+export class LowPriorityScheduler {
   #claimedUntil = 0
   #followedUntil = 0
   readonly #inWork = new Set<() => void>()

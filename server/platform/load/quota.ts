@@ -2,7 +2,7 @@
 import { DomainError } from '../runtime/errors.ts'
 import { busyYourself } from './fairQueue.ts'
 
-export class Room {
+export class Quota {
   readonly #most: number
   readonly #mostOfOne: number
   readonly #taken = new Map<string, number>()

@@ -16,19 +16,19 @@ function windowOf({ now }: Context, seconds: number): { start: Date; tooMany: ()
  * @param windowSeconds length of the fixed window
  * @throws DomainError TOO_MANY_ATTEMPTS with Retry-After
  */
-export async function attempt(ctx: Context, kind: string, key: Buffer, most: number, windowSeconds: number): Promise<void> {
+export async function rateLimit(ctx: Context, kind: string, key: Buffer, most: number, windowSeconds: number): Promise<void> {
   const { start, tooMany } = windowOf(ctx, windowSeconds)
   const count = async (on: Context) =>
     on.get(sql<{ count: number }>`
       insert into platform.attempt (kind, key, window_start) values (${kind}, ${key}, ${start})
       on conflict (kind, key, window_start) do update set count = platform.attempt.count + 1
       returning count`)
-  ctx.evenIfRefused(count)
+  ctx.writeDespiteRollback(count)
   if ((await count(ctx)).count > most) throw tooMany()
 }
 
 /** SQL: has this key (SQL, null for nobody) used up its attempts of this window? For a statement that does what it allows in the same moment. */
-export function isSpent(
+export function isRateLimited(
   ctx: Context,
   kind: string,
   key: RawBuilder<Buffer | null>,
@@ -41,8 +41,8 @@ export function isSpent(
 }
 
 /** Refuses while as many attempts as are allowed have been counted in the window: then an answer would tell by itself. @throws DomainError TOO_MANY_ATTEMPTS */
-export async function refuseSpent(ctx: Context, kind: string, key: Buffer, most: number, windowSeconds: number): Promise<void> {
-  const { spent } = await ctx.get(sql<{ spent: boolean }>`select ${isSpent(ctx, kind, sql`${key}`, most, windowSeconds)} as spent`)
+export async function assertWithinRateLimit(ctx: Context, kind: string, key: Buffer, most: number, windowSeconds: number): Promise<void> {
+  const { spent } = await ctx.get(sql<{ spent: boolean }>`select ${isRateLimited(ctx, kind, sql`${key}`, most, windowSeconds)} as spent`)
   if (spent) throw windowOf(ctx, windowSeconds).tooMany()
 }
 

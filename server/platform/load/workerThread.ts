@@ -1,11 +1,11 @@
 /** Work that would hold the one thread of the platform, done in a thread of its own: everybody else is answered meanwhile. */
 import { Worker } from 'node:worker_threads'
-import { outsideTransactions } from '../db/transact.ts'
+import { assertNoTransaction } from '../db/transact.ts'
 
 /** Nothing asked of a thread takes nearly as long: one that does not answer is caught in what it was given. */
 const patienceMilliseconds = 60_000
 
-export class Thread<Question, Answer> {
+export class WorkerThread<Question, Answer> {
   readonly #program: URL
   readonly #what: string
   readonly #patience: number
@@ -23,7 +23,7 @@ export class Thread<Question, Answer> {
 
   /** Starts the thread with the first question, and again after one that ended it. */
   ask(question: Question): Promise<Answer> {
-    outsideTransactions(this.#what)
+    assertNoTransaction(this.#what)
     this.#worker ??= this.#start()
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread has no target
     this.#worker.postMessage(question)

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
 import { DomainError } from '../runtime/errors.ts'
-import type { Within } from '../operations/handle.ts'
+import type { RunInTransaction } from '../operations/handle.ts'
 import type { DigestGateway, Sent } from './notify.ts'
 import { isPushService, type Post, type Subscription, wake } from './webPush.ts'
 import { put } from '../db/rows.ts'
@@ -26,7 +26,7 @@ export class Channels implements DigestGateway {
   }
 
   /** Fails only when no way worked. */
-  async send(accountId: string, items: readonly unknown[], within: Within): Promise<Sent> {
+  async send(accountId: string, items: readonly unknown[], within: RunInTransaction): Promise<Sent> {
     const [devices, phone] = await within((ctx) => Promise.all([devicesOf(ctx, accountId), phoneForSms(ctx, accountId)]))
     const sent: Sent & { gone: string[] } = { gone: [] }
     const ways: Promise<unknown>[] = devices.map(async ({ deviceId, sealed }) => {

@@ -2,23 +2,23 @@
 import { randomUUID } from 'node:crypto'
 import pg from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { openTestHouse, type OpenTestHouse } from '#test-app'
+import { createTestApp, type TestApp } from '#test-app'
 import { addJob, type Context, type DigestGateway, type Job, mayDisturb, type Notice, notify, sendDigests, sql, transact } from '#platform'
 import { runJobs } from '../events/jobs.ts'
 import { openLog } from '../runtime/log.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let owner: pg.Client
 
 beforeAll(async () => {
-  home = await openTestHouse()
-  owner = new pg.Client({ connectionString: home.url })
+  testApp = await createTestApp()
+  owner = new pg.Client({ connectionString: testApp.url })
   await owner.connect()
 })
 
 afterAll(async () => {
   await owner.end()
-  await home.close()
+  await testApp.close()
 })
 
 const notice = (accountId: string, once: string = randomUUID(), kind = 'meetings.notice'): Notice => ({
@@ -30,9 +30,9 @@ const notice = (accountId: string, once: string = randomUUID(), kind = 'meetings
   href: '/',
   once,
 })
-const tell = (...notices: Notice[]) => home.inside((ctx) => notify(ctx, notices))
+const tell = (...notices: Notice[]) => testApp.inside((ctx) => notify(ctx, notices))
 
-beforeEach(() => home.inside((ctx) => ctx.query(sql`delete from platform.notification`)))
+beforeEach(() => testApp.inside((ctx) => ctx.query(sql`delete from platform.notification`)))
 
 describe('a notice', () => {
   test('is told once, however often it is sent, and again to somebody else', async () => {
@@ -45,7 +45,7 @@ describe('a notice', () => {
 
   test('of a muted kind is not told', async () => {
     const a = randomUUID()
-    await home.inside((ctx) =>
+    await testApp.inside((ctx) =>
       ctx.query(sql`insert into platform.notification_choice (account_id, muted) values (${a}, ${['meetings.notice']}::text[])`),
     )
     expect(await tell(notice(a), notice(a, 'other', 'duties.due'))).toBe(1)
@@ -58,7 +58,7 @@ describe('the digest', () => {
   const gateway: DigestGateway = {
     send: async (accountId, items) => void sent.push({ accountId, titles: items.map((item) => item.title.zh) }),
   }
-  const send = (now: Date, through = gateway) => sendDigests((work) => transact(home.house.jobsPool, work, { now }), through)
+  const send = (now: Date, through = gateway) => sendDigests((work) => transact(testApp.app.jobsPool, work, { now }), through)
 
   beforeEach(() => void (sent.length = 0))
 
@@ -97,8 +97,8 @@ describe('the digest', () => {
   test('leaves out what was read and those who want none', async () => {
     const [a, b] = [randomUUID(), randomUUID()]
     await tell(notice(a, '1'), notice(b, '1'))
-    await home.inside((ctx) => ctx.query(sql`update platform.notification set read_at = platform.now() where account_id = ${a}`))
-    await home.inside((ctx) => ctx.query(sql`insert into platform.notification_choice (account_id, digest) values (${b}, false)`))
+    await testApp.inside((ctx) => ctx.query(sql`update platform.notification set read_at = platform.now() where account_id = ${a}`))
+    await testApp.inside((ctx) => ctx.query(sql`insert into platform.notification_choice (account_id, digest) values (${b}, false)`))
     await send(day('08:05:00'))
     expect(sent).toEqual([])
   })
@@ -127,7 +127,7 @@ describe('the digest', () => {
 describe('a job', () => {
   /** Runs these jobs until `until` holds. */
   async function working(jobs: Job[], until: () => Promise<void> | void, lines: string[] = []): Promise<void> {
-    const runner = await runJobs(home.url, home.house.jobsPool, jobs, openLog('warn', { write: (line) => void lines.push(line) }))
+    const runner = await runJobs(testApp.url, testApp.app.jobsPool, jobs, openLog('warn', { write: (line) => void lines.push(line) }))
     try {
       await until()
     } finally {
@@ -136,7 +136,7 @@ describe('a job', () => {
   }
 
   /** Adds a job as the web side does, behind its wall. */
-  const asWeb = (work: (ctx: Context) => Promise<void>) => transact(home.house.pool, work)
+  const asWeb = (work: (ctx: Context) => Promise<void>) => transact(testApp.app.pool, work)
 
   test('runs once when its transaction was committed, and never when it was rolled back', async () => {
     const done: unknown[] = []
@@ -175,7 +175,7 @@ describe('a job', () => {
       (await owner.query<{ error: string }>(`select last_error as error from graphile_worker.jobs where task_identifier = 'test.fail'`))
         .rows
     await working([job], () => expect.poll(async () => (await stored())[0]?.error ?? '').toContain('22P02'), lines)
-    expect(await home.inside((ctx) => ctx.query(sql`select from platform.notification`))).toEqual([])
+    expect(await testApp.inside((ctx) => ctx.query(sql`select from platform.notification`))).toEqual([])
     expect(lines.join('') + JSON.stringify(await stored())).not.toContain(secret)
     expect(lines.join('')).toContain('test.fail')
     await owner.query('select graphile_worker.complete_jobs(array(select id from graphile_worker.jobs))')

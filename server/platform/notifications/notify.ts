@@ -2,18 +2,18 @@
 import { randomUUID } from 'node:crypto'
 import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
-import type { Sentence } from '../runtime/errors.ts'
-import type { Within } from '../operations/handle.ts'
+import type { LocalizedText } from '../runtime/errors.ts'
+import type { RunInTransaction } from '../operations/handle.ts'
 import { insert, relation } from '../db/rows.ts'
 
 export interface Notice {
   accountId: string
   /** What kind of thing it is, for muting: `module.kind`. */
   kind: string
-  title: Sentence
-  body: Sentence
+  title: LocalizedText
+  body: LocalizedText
   /** Why this person is told, one sentence. */
-  because: Sentence
+  because: LocalizedText
   href: string
   /** The same key is told once to the same person. */
   once: string
@@ -24,7 +24,7 @@ export interface Notice {
 /** Carries the daily digest outside (Web Push, SMS). The inbox itself needs none. */
 export interface DigestGateway {
   /** @param items what is new since the last digest, at most 20 titles */
-  send(accountId: string, items: { title: Sentence; href: string }[], within: Within): Promise<Sent | void>
+  send(accountId: string, items: { title: LocalizedText; href: string }[], within: RunInTransaction): Promise<Sent | void>
 }
 
 /** What is written down after a digest has left. */
@@ -50,7 +50,7 @@ export function mayDisturb(now: Date): boolean {
 /** Puts notices into the inboxes of those who have not muted the kind; repeats change nothing. @returns how many were new */
 export async function notify(ctx: Context, notices: readonly Notice[]): Promise<number> {
   if (notices.length === 0) return 0
-  await forgetNotices(
+  await deleteNotifications(
     ctx,
     notices.flatMap(({ accountId, insteadOf: once }) => (once === undefined ? [] : { accountId, once })),
     notices.map(({ once }) => once),
@@ -66,7 +66,7 @@ export async function notify(ctx: Context, notices: readonly Notice[]): Promise<
 }
 
 /** Takes notices under these keys, and below them, out of the inbox of these people. @param except keys that stay */
-export async function forgetNotices(
+export async function deleteNotifications(
   ctx: Context,
   old: readonly Pick<Notice, 'accountId' | 'once'>[],
   except: readonly string[] = [],
@@ -78,7 +78,11 @@ export async function forgetNotices(
 }
 
 /** Puts the same notice into the inbox of each of these people. */
-export function tell(ctx: Context, people: Iterable<string | { accountId: string }>, notice: Omit<Notice, 'accountId'>): Promise<number> {
+export function notifyAll(
+  ctx: Context,
+  people: Iterable<string | { accountId: string }>,
+  notice: Omit<Notice, 'accountId'>,
+): Promise<number> {
   const notices = Array.from(people, (person) => ({ ...notice, accountId: typeof person === 'string' ? person : person.accountId }))
   return notify(ctx, notices)
 }
@@ -88,7 +92,7 @@ export function tell(ctx: Context, people: Iterable<string | { accountId: string
  * only they are found by their key.
  * @param except accounts whose turn it still is
  */
-export async function takeBack(ctx: Context, once: readonly string[], except: readonly string[] = []): Promise<void> {
+export async function retractNotifications(ctx: Context, once: readonly string[], except: readonly string[] = []): Promise<void> {
   if (once.length === 0) return
   await ctx.query(sql`
     delete from platform.notification where once = any(${once}::text[]) and kind like '%.to%' and account_id <> all(${except}::uuid[])`)
@@ -101,7 +105,7 @@ const atOnce = 16
 interface Digest {
   accountId: string
   ids: string[]
-  items: { title: Sentence; href: string }[]
+  items: { title: LocalizedText; href: string }[]
 }
 
 /** How far a run of digests has come: accounts are taken in the order of their ids. */
@@ -115,7 +119,7 @@ export interface DigestCursor {
  * @param cursor the same object for all portions of a run; it is reset when the run ends
  * @returns people of this portion, 0 when the run has ended
  */
-export async function sendDigests(within: Within, gateway: DigestGateway, cursor: DigestCursor = {}): Promise<number> {
+export async function sendDigests(within: RunInTransaction, gateway: DigestGateway, cursor: DigestCursor = {}): Promise<number> {
   const digests = await within((ctx) => choose(ctx, cursor.after))
   const told: (Sent & Digest)[] = []
   const waiting = [...digests]
@@ -138,7 +142,7 @@ export async function sendDigests(within: Within, gateway: DigestGateway, cursor
 
 /** Wakes these people now, whatever the hour and beside their digest, for what cannot wait. A way that fails is not tried again. */
 export async function sendAtOnce(
-  within: Within,
+  within: RunInTransaction,
   gateway: DigestGateway,
   accountIds: readonly string[],
   item: Digest['items'][number],

@@ -4,12 +4,12 @@
  */
 import { randomUUID } from 'node:crypto'
 import type { Context } from '../db/context.ts'
-import { outsideTransactions, transact } from '../db/transact.ts'
+import { assertNoTransaction, transact } from '../db/transact.ts'
 import { type Pool, sql } from '../db/database.ts'
 import type { Job } from '../events/jobs.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import { isWorthRetrying, noSmsLimits, sendSms, type SmsContent, type SmsGateway, type SmsLimits, type SmsMessage } from './sms.ts'
-import { Turns } from '../load/fairQueue.ts'
+import { FairQueue } from '../load/fairQueue.ts'
 
 /** Messages at the gateway at once, and how many of them may come from one requester. */
 const mostAtOnce = 64
@@ -24,11 +24,11 @@ const retryMinutes = [1, 2, 15, 120, 480]
 /** A text without a template, as earlier versions wrote and queued it. Only providers that take free text can send it. */
 const freeText = (text: string): SmsContent => ({ template: 'TEXT', values: {}, text: text.replace(/^【[^】]*】/, '') })
 
-export class Outgoing {
+export class SmsOutbox {
   readonly #pool: Pool
   readonly #secrets: Secrets
   readonly #gateway: SmsGateway
-  readonly #turns = new Turns(mostAtOnce, mostWaiting, mostOfOne)
+  readonly #turns = new FairQueue(mostAtOnce, mostWaiting, mostOfOne)
 
   constructor(pool: Pool, secrets: Secrets, gateway: SmsGateway) {
     this.#pool = pool
@@ -68,7 +68,7 @@ export class Outgoing {
 
   /** Sends one message now, without queue or retry. */
   sendNow(phone: string, message: SmsMessage) {
-    outsideTransactions('a text message')
+    assertNoTransaction('a text message')
     return sendSms(this.#gateway, phone, message)
   }
 

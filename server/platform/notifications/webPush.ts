@@ -1,6 +1,6 @@
 /** Web Push (RFC 8030, 8291, 8292): wakes a browser and says only that there is something; what it is stands behind the sign-in. */
 import webpush from 'web-push'
-import { outsideTransactions } from '../db/transact.ts'
+import { assertNoTransaction } from '../db/transact.ts'
 import type { Pair, Secrets } from '../runtime/secrets.ts'
 
 export interface Subscription {
@@ -46,7 +46,7 @@ export type Post = (url: string, init: RequestInit) => Promise<Response>
  * @returns false when the service no longer knows the subscription @throws Error when it does not take it now
  */
 export async function wake(secrets: Secrets, subscription: Subscription, contact: string, post: Post = fetch): Promise<boolean> {
-  outsideTransactions('a push message')
+  assertNoTransaction('a push message')
   let status = 0
   for (const pair of secrets.push) {
     const details = webpush.generateRequestDetails(subscription, JSON.stringify(words), {

@@ -9,7 +9,7 @@ const nowhere: Node = { id: '', path: '', county: '', name: '', kind: '', parent
 const freshMilliseconds = 600_000
 
 /** @throws DomainError PROOF_NEEDED */
-export function mustBeFresh({ provenAt }: Account): void {
+export function requireRecentAuth({ provenAt }: Account): void {
   if (provenAt === null || Date.parse(provenAt) < Date.now() - freshMilliseconds) throw new DomainError('PROOF_NEEDED')
 }
 
@@ -31,13 +31,13 @@ export async function authorize(
   }
   if (account === null) throw new DomainError('NOT_SIGNED_IN')
   if ('self' in access) {
-    if (access.fresh === true) mustBeFresh(account)
+    if (access.fresh === true) requireRecentAuth(account)
     return post?.node ?? nowhere
   }
   const named = { ...(address.query as Record<string, string>), ...(address.params as Record<string, string>) }
   const isAtHome = post !== null && named[access.within] === post.node.id
   if (post === null || !holds(post.role, access.may, isAtHome)) throw new DomainError('NOT_ALLOWED')
-  if (access.fresh === true) mustBeFresh(account)
+  if (access.fresh === true) requireRecentAuth(account)
   if (access.purpose === true && purpose === null) throw new DomainError('PURPOSE_NEEDED')
   if (access.within === 'post') return post.node
   const node = await find(named[access.within] ?? '')

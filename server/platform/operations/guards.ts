@@ -5,20 +5,20 @@
 import { type Operation, type Side, sides } from '#contract/operation'
 import type { Context } from '../db/context.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
-import { cannot, DomainError, type Sentence } from '../runtime/errors.ts'
-import { few } from '../db/rows.ts'
+import { domainError, DomainError, type LocalizedText } from '../runtime/errors.ts'
+import { opaqueArray } from '../db/rows.ts'
 
 /** People who had a hand in something, by their accounts or by their own records (`subjectId`, `personId`). */
-export interface Hands {
+export interface Contributors {
   accounts?: readonly string[] | RawBuilder<unknown>
   subjects?: readonly string[] | RawBuilder<unknown>
   /** Who may do it instead; asked only when somebody is refused. */
-  instead?: () => Promise<Sentence>
+  instead?: () => Promise<LocalizedText>
 }
 
 export interface Guards<C> {
   /** For `access.notSameAs`. Locks what it reads, so that nobody lends a hand between the check and the work. */
-  hands?: (ctx: Context, call: C) => Promise<Hands>
+  hands?: (ctx: Context, call: C) => Promise<Contributors>
   /** For `access.only`: is the caller one of those named? */
   named?: (ctx: Context, call: C) => Promise<boolean>
   /** For `access.side`: where the place that is acted for stands; nowhere, when the record is not its own. */
@@ -38,7 +38,7 @@ export function mustKeep({ id, access }: Operation, guards: Guards<never> = {}):
 export async function keep<C>(ctx: Context, { access }: Operation, { hands, named, sides: sidesOf }: Guards<C>, call: C): Promise<void> {
   const only = 'only' in access ? access.only?.[ctx.post.role] : undefined
   if (only !== undefined && (await named?.(ctx, call)) !== true) {
-    throw cannot('NOT_ALLOWED', `这件事由${only.zh}办理。`, `This is up to ${only.en}.`)
+    throw domainError('NOT_ALLOWED', `这件事由${only.zh}办理。`, `This is up to ${only.en}.`)
   }
   if ('side' in access && sidesOf !== undefined) refuseOthers(access.side ?? 'EITHER', await sidesOf(ctx, call))
   if ('notSameAs' in access && access.notSameAs !== undefined && hands !== undefined) {
@@ -60,9 +60,9 @@ function refuseOthers(wanted: Side | 'EITHER', standing: readonly Side[]): void 
  * SQL: does the account `a` belong to one of them? Two accounts with the same record are one person, and so are two of the same name where only one has a
  * record: a post may have been given to a number that is not in the file. Accounts that never held a post call themselves what they like.
  */
-export function isOneOf(hands: Hands): RawBuilder<boolean> {
+export function isOneOf(hands: Contributors): RawBuilder<boolean> {
   const [accounts, subjects] = [hands.accounts, hands.subjects].map((ids = []) =>
-    Array.isArray(ids) ? few(ids, 'uuid') : sql`${ids}::uuid[]`,
+    Array.isArray(ids) ? opaqueArray(ids, 'uuid') : sql`${ids}::uuid[]`,
   )
   return sql<boolean>`
   (a.id = any(${accounts}) or a.subject_id = any(${subjects}) or a.person_id = any(${subjects})
@@ -71,12 +71,12 @@ export function isOneOf(hands: Hands): RawBuilder<boolean> {
         and exists (select from platform.post held where held.account_id = case when same.subject_id is null then same.id else a.id end))))) is true`
 }
 
-async function refuseHands(ctx: Context, who: Sentence, hands: Hands): Promise<void> {
+async function refuseHands(ctx: Context, who: LocalizedText, hands: Contributors): Promise<void> {
   const { own } = await ctx.get(sql<{ own: boolean }>`
     select exists (select from platform.account a where a.id = ${ctx.account.id} and ${isOneOf(hands)}) as own`)
   if (!own) return
   const instead = await hands.instead?.()
-  throw cannot(
+  throw domainError(
     'SAME_PERSON',
     `${who.zh}不能自己办这一步，须由另一个人办理。${instead?.zh ?? ''}`,
     `${who.en} cannot take this step; another person does. ${instead?.en ?? ''}`.trim(),

@@ -5,18 +5,18 @@ import type { Caller, Node } from '../db/caller.ts'
 import type { Context } from '../db/context.ts'
 import { DomainError } from '../runtime/errors.ts'
 import type { KnownDevice } from '../auth/knownDevices.ts'
-import type { KeptFile } from './ranges.ts'
+import type { FileOnDisk } from './ranges.ts'
 import type { Secrets } from '../runtime/secrets.ts'
-import { attempt, refuseSpent } from '../load/rateLimit.ts'
+import { rateLimit, assertWithinRateLimit } from '../load/rateLimit.ts'
 
 /** Things an answer may carry beside its JSON; sent only when the transaction is committed. */
-export interface Answer {
+export interface ResponseExtras {
   /** Sets a cookie for `seconds`; 0 removes it. Always HttpOnly, SameSite=Strict. */
   cookie(name: string, value: string, seconds: number): void
   /** Answers with bytes instead of JSON. @param name under which they are kept; any characters (RFC 6266) */
   bytes(content: Buffer, mediaType: string, name?: string): void
   /** Answers with a stored file, or with the part of it that `Range` asks for. */
-  kept(file: KeptFile, name?: string): void
+  kept(file: FileOnDisk, name?: string): void
 }
 
 export interface Call<O> {
@@ -32,7 +32,7 @@ export interface Call<O> {
   device: KnownDevice
   /** Scheme and host of this platform as it is configured, never as a request says: it is signed and printed. */
   origin: string
-  answer: Answer
+  answer: ResponseExtras
 }
 
 /** A stream of server-sent events to one follower. */
@@ -50,7 +50,7 @@ export interface Channel {
 export interface Limit {
   atOnce: number
   mostWaiting: number
-  /** For what a phone sends again or can do without: it gives way to everybody else (`RightOfWay`). */
+  /** For what a phone sends again or can do without: it gives way to everybody else (`LowPriorityScheduler`). */
   givesWay?: { restPerWork: number }
 }
 
@@ -61,16 +61,16 @@ export async function done(work: Promise<unknown>): Promise<{ done: true }> {
 }
 
 /** One transaction, with the caller's scope and own records. The work may run again when another transaction came between. */
-export type Within = <T>(work: (ctx: Context) => Promise<T>) => Promise<T>
+export type RunInTransaction = <T>(work: (ctx: Context) => Promise<T>) => Promise<T>
 
 /** Writes a refusal in the form of a standard (`Operation.refuses`). @param path as it was asked, without the query */
 export type Refusal = (error: DomainError, language: 'zh' | 'en', path: string) => { status: number; mediaType: string; text: string }
 
-export type Handled = Work & { refusal?: Refusal }
+export type RouteHandler = Work & { refusal?: Refusal }
 
 type Work =
   | { kind: 'one'; operation: Operation; work: (ctx: Context, call: Call<Operation>) => Promise<unknown>; limit?: Limit }
-  | { kind: 'steps'; operation: Operation; work: (call: Call<Operation>, within: Within) => Promise<unknown>; limit?: Limit }
+  | { kind: 'steps'; operation: Operation; work: (call: Call<Operation>, within: RunInTransaction) => Promise<unknown>; limit?: Limit }
   | { kind: 'batch'; operation: Operation; most: number; work: (ctx: Context, calls: Call<Operation>[]) => Promise<unknown[]> }
   | { kind: 'stream'; operation: Operation; work: (call: Call<Operation>, channel: Channel) => void }
 
@@ -82,7 +82,7 @@ export function handle<O extends Operation>(
   operation: O,
   work: (ctx: Context, call: Call<O>) => Promise<ReturnsOf<O>>,
   limit?: Limit,
-): Handled {
+): RouteHandler {
   mustKeep(operation)
   return { kind: 'one', operation, work: work, ...(limit === undefined ? {} : { limit }) }
 }
@@ -94,13 +94,13 @@ export function handle<O extends Operation>(
  */
 export function handleInSteps<O extends Operation>(
   operation: O,
-  work: (call: Call<O>, within: Within) => Promise<ReturnsOf<O>>,
+  work: (call: Call<O>, within: RunInTransaction) => Promise<ReturnsOf<O>>,
   limit?: Limit,
   guards: Guards<Call<O>> = {},
-): Handled {
+): RouteHandler {
   mustKeep(operation, guards)
   // Each transaction begins with the check: what it asks may have changed while the slow work went on.
-  const guarded = (call: Call<O>, within: Within) =>
+  const guarded = (call: Call<O>, within: RunInTransaction) =>
     work(call, (part) =>
       within(async (ctx) => {
         await keep(ctx, operation, guards, call)
@@ -119,7 +119,7 @@ export function handleGuarded<O extends Operation>(
   operation: O,
   guards: Guards<Call<O>>,
   work: (ctx: Context, call: Call<O>) => Promise<ReturnsOf<O>>,
-): Handled {
+): RouteHandler {
   mustKeep(operation, guards)
   const guarded = async (ctx: Context, call: Call<O>) => {
     await keep(ctx, operation, guards, call)
@@ -147,7 +147,7 @@ export function handleWithSecret<O extends Operation>(
   { secrets }: { secrets: Secrets },
   find: (ctx: Context, call: Call<O>, secret: string) => Promise<string | undefined>,
   work: (ctx: Context, call: Call<O>) => Promise<ReturnsOf<O>>,
-): Handled {
+): RouteHandler {
   return handle(operation, async (ctx, call) => {
     // The first part of the address names the record; the rest is up to whoever asks.
     const about = `${call.network} ${String(Object.values(call.params as object)[0])}`
@@ -155,10 +155,10 @@ export function handleWithSecret<O extends Operation>(
       ['secret', secrets.passing('record', about), wrongSecrets.record, 3600],
       ['secret', secrets.passing('network', call.network), wrongSecrets.network, 3600],
     ] as const
-    for (const each of tries) await refuseSpent(ctx, ...each)
+    for (const each of tries) await assertWithinRateLimit(ctx, ...each)
     const record = await find(ctx, call, call.caller.secret ?? '')
     if (record === undefined) {
-      for (const each of tries) await attempt(ctx, ...each)
+      for (const each of tries) await rateLimit(ctx, ...each)
       throw new DomainError('NOT_FOUND', { sentence: wrongSecret })
     }
     return ctx.as({ ...call.caller, account: null, post: null, purpose: null, record }, (part) => work(part, call))
@@ -173,13 +173,13 @@ export function handleInBatches<O extends Operation>(
   operation: O,
   most: number,
   work: (ctx: Context, calls: Call<O>[]) => Promise<(ReturnsOf<O> | DomainError)[]>,
-): Handled {
+): RouteHandler {
   mustKeep(operation)
   return { kind: 'batch', operation, most, work: work }
 }
 
 /** Answers with a stream of server-sent events. */
-export function handleStream<O extends Operation>(operation: O, work: (call: Call<O>, channel: Channel) => void): Handled {
+export function handleStream<O extends Operation>(operation: O, work: (call: Call<O>, channel: Channel) => void): RouteHandler {
   mustKeep(operation)
   return { kind: 'stream', operation, work: work }
 }

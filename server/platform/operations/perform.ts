@@ -7,9 +7,9 @@ import { authorize } from './authorize.ts'
 import type { Caller } from '../db/caller.ts'
 import type { Context } from '../db/context.ts'
 import { DomainError } from '../runtime/errors.ts'
-import type { Answer, Call, Handled } from './handle.ts'
+import type { ResponseExtras, Call, RouteHandler } from './handle.ts'
 import type { Hierarchy } from '../db/hierarchy.ts'
-import { judgeAddress, judgeAnswer, judgeBody } from './validate.ts'
+import { validateUrl, validateResponse, validateBody } from './validate.ts'
 
 export interface Asked {
   params?: Record<string, string>
@@ -25,7 +25,7 @@ export type Perform = (ctx: Context, operation: Operation, caller: Caller, asked
 const onlyJson = (): never => {
   throw new Error('what is performed answers with its JSON and nothing else')
 }
-const bare = { cookie: onlyJson, bytes: onlyJson, kept: onlyJson } as Answer
+const bare = { cookie: onlyJson, bytes: onlyJson, kept: onlyJson } as ResponseExtras
 
 /**
  * Calls of one operation that is answered in groups, in a transaction that names all of their callers: it refuses without having written,
@@ -39,24 +39,24 @@ export type PerformTogether = (ctx: Context, operation: Operation, asked: readon
  */
 export function performer(
   hierarchy: Hierarchy,
-  handled: () => readonly Handled[],
+  handled: () => readonly RouteHandler[],
   checkAnswers: boolean,
 ): { perform: Perform; performTogether: PerformTogether } {
-  let byId: Map<string, Handled> | undefined
-  const handlerOf = (operation: Operation): Handled => {
+  let byId: Map<string, RouteHandler> | undefined
+  const handlerOf = (operation: Operation): RouteHandler => {
     byId ??= new Map(handled().map((h) => [h.operation.id, h]))
     const h = byId.get(operation.id)
     if (h === undefined || h.kind === 'stream' || h.kind === 'steps') throw new Error(`${operation.id} cannot be performed`)
     return h
   }
   const judged = async (ctx: Context, operation: Operation, caller: Caller, { params = {}, query = {}, body, network = '' }: Asked) => {
-    const address = judgeAddress(operation, params, query, caller.language)
+    const address = validateUrl(operation, params, query, caller.language)
     const node = await authorize(operation, caller, address, (id) => hierarchy.find(ctx, id))
-    const content = judgeBody(operation, body, caller.language)
+    const content = validateBody(operation, body, caller.language)
     return { ...address, body: content, node, caller, network, origin: '', answer: bare } as unknown as Call<Operation>
   }
   const check = (operation: Operation, outcome: unknown) => {
-    if (checkAnswers && !(outcome instanceof DomainError)) judgeAnswer(operation, outcome)
+    if (checkAnswers && !(outcome instanceof DomainError)) validateResponse(operation, outcome)
     return outcome
   }
   return {
@@ -65,7 +65,7 @@ export function performer(
         const h = handlerOf(operation)
         const call = await judged(part, operation, caller, asked)
         const outcome =
-          h.kind === 'batch' ? (await h.work(part, [call]))[0] : await (h as Extract<Handled, { kind: 'one' }>).work(part, call)
+          h.kind === 'batch' ? (await h.work(part, [call]))[0] : await (h as Extract<RouteHandler, { kind: 'one' }>).work(part, call)
         if (outcome instanceof DomainError) throw outcome
         return check(operation, outcome)
       }),

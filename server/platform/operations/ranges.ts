@@ -6,7 +6,7 @@ import { createReadStream } from 'node:fs'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 
 /** A file on disk that never changes: its name is what it holds. */
-export interface KeptFile {
+export interface FileOnDisk {
   path: string
   bytes: number
   mediaType: string
@@ -30,7 +30,7 @@ export function rangeOf(header: string | undefined, bytes: number): { first: num
 }
 
 /** Sends the file, or the part of it that is asked for, without holding it in memory. */
-export function sendKept(request: FastifyRequest, reply: FastifyReply, { path, bytes, mediaType, sha256 }: KeptFile): void {
+export function sendKept(request: FastifyRequest, reply: FastifyReply, { path, bytes, mediaType, sha256 }: FileOnDisk): void {
   const tag = `"${sha256}"`
   const condition = request.headers['if-range']
   const range = condition !== undefined && condition !== tag ? 'whole' : rangeOf(request.headers.range, bytes)

@@ -6,7 +6,7 @@ import type { Operation, ReturnsOf } from '#contract/operation'
 import { isOffice } from '#contract/roles'
 import type { Context } from '../db/context.ts'
 import { DomainError } from '../runtime/errors.ts'
-import { type Call, handle, type Handled } from './handle.ts'
+import { type Call, handle, type RouteHandler } from './handle.ts'
 import { hashOf } from '../runtime/hash.ts'
 
 /** People, counted once for each page they stand on. */
@@ -50,7 +50,7 @@ export function isWithinDay(ctx: Context, kind: string, what: unknown, rows: num
 /** @throws DomainError TOO_MANY_ATTEMPTS, which is on record */
 function refuseTooMany(ctx: Context, { id }: Operation, { node, params, query }: Call<Operation>, people: number): void {
   if (isWithinDay(ctx, 'read', [id, params, query], people, mostADay)) return
-  ctx.evenIfRefused((again) => again.audit({ operation: id, county: node.county, subjectId: node.id, rows: 0 }))
+  ctx.writeDespiteRollback((again) => again.audit({ operation: id, county: node.county, subjectId: node.id, rows: 0 }))
   throw enough()
 }
 
@@ -64,7 +64,7 @@ export function handleReading<O extends Operation>(
   { demo }: { demo: boolean },
   work: (ctx: Context, call: Call<O>) => Promise<ReturnsOf<O>>,
   peopleIn: (answer: ReturnsOf<O>, ctx: Context, call: Call<O>) => number | undefined = itemsOf,
-): Handled {
+): RouteHandler {
   return handle(operation, async (ctx, call) => {
     const answer = await work(ctx, call)
     const people = isOffice(ctx.post.role) ? peopleIn(answer, ctx, call) : undefined

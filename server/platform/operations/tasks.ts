@@ -1,16 +1,16 @@
 /** What waits for somebody, in all their posts: each module says it from its own record, in the walls of the post it is done in. */
 import type { Context } from '../db/context.ts'
-import type { Sentence } from '../runtime/errors.ts'
+import type { LocalizedText } from '../runtime/errors.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 
 export interface Task {
   key: string
   /** `module.what`. */
   kind: string
-  title: Sentence
-  note: Sentence
+  title: LocalizedText
+  note: LocalizedText
   /** The word on the button. */
-  act: Sentence
+  act: LocalizedText
   /** Where it is done; null when there is only a piece of paper. */
   href: string | null
   postId: string | null
@@ -20,14 +20,14 @@ export interface Task {
   /** 14:05, where minutes were given. */
   time?: string
   /** How grave it is, where it is grave. */
-  grave?: Sentence
+  grave?: LocalizedText
 }
 
 /** Tasks in the post of the context, or without one those of the person. */
 export type TasksOf = (ctx: Context, keys: { secrets: Secrets }) => Promise<Task[]>
 
 /** Names in a sentence: the first two, and how many there are in all. @param count where not all names are known */
-export function fewNames(names: readonly string[], count = names.length): Sentence {
+export function fewNames(names: readonly string[], count = names.length): LocalizedText {
   const few = names.slice(0, 2)
   return count > few.length
     ? { zh: `${few.join('、')}等${count}人`, en: `${few.join(', ')} and others, ${count} in all` }

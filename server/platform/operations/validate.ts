@@ -34,7 +34,7 @@ const formWanted = {
 }
 
 /** Path and query. @throws DomainError INVALID */
-export function judgeAddress(operation: Operation, params: unknown, query: unknown, language: 'zh' | 'en') {
+export function validateUrl(operation: Operation, params: unknown, query: unknown, language: 'zh' | 'en') {
   const fields: FieldProblem[] = []
   const asked = { params: clean(params, 'path', fields), query: clean(query, 'query', fields) }
   refuseFor(fields)
@@ -47,7 +47,7 @@ export function judgeAddress(operation: Operation, params: unknown, query: unkno
 }
 
 /** The body: bytes as they are, JSON and forms by their schema. @throws DomainError BODY_TYPE, NOT_JSON, INVALID */
-export function judgeBody(operation: Operation, sent: unknown, language: 'zh' | 'en'): unknown {
+export function validateBody(operation: Operation, sent: unknown, language: 'zh' | 'en'): unknown {
   if (operation.bodyType === 'bytes' && sent instanceof JsonText) throw new DomainError('BODY_TYPE', { sentence: bytesWanted })
   if (operation.bodyType === 'form' && Buffer.isBuffer(sent) && sent.toString('latin1', 0, 2) === '--')
     throw new DomainError('BODY_TYPE', { sentence: formWanted })
@@ -75,7 +75,7 @@ const bytesWanted = {
 }
 
 /** In tests: the answer holds what its schema promises and nothing more. @throws Error */
-export function judgeAnswer(operation: Operation, answer: unknown): void {
+export function validateResponse(operation: Operation, answer: unknown): void {
   const promised: unknown = operation.returns.parse(answer)
   const surplus = beyond(JSON.parse(JSON.stringify(answer ?? null)), promised, operation.id)
   if (surplus !== undefined) throw new Error(`the answer says more than its contract: ${surplus}`)

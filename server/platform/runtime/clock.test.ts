@@ -3,21 +3,21 @@
  * transaction that does not tell PostgreSQL.
  */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { setClock, sql } from '#platform'
 
-let home: OpenTestHouse
+let testApp: TestApp
 beforeAll(async () => {
-  home = await openTestHouse()
+  testApp = await createTestApp()
 })
 afterEach(() => setClock(process.env['CLOCK']))
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 const leapDay = new Date('2028-02-29T00:30:00+08:00')
 
 /** What everybody says the time is. */
 const told = () =>
-  home.inside(async (ctx) => {
+  testApp.inside(async (ctx) => {
     const said = await ctx.get(sql<{ now: string; moment: string; today: string }>`
       select platform.now() as now, platform.moment() as moment, platform.today() as today`)
     const { made } = await ctx.get(sql<{ made: string }>`
@@ -40,7 +40,7 @@ test('set to a leap day, everybody is there', async () => {
 })
 
 test('no column is given the time by another clock', async () => {
-  const others = await home.inside((ctx) =>
+  const others = await testApp.inside((ctx) =>
     ctx.query(sql<{ name: string }>`
       select table_schema || '.' || table_name || '.' || column_name as name from information_schema.columns
       where table_schema not in ('migration', 'graphile_worker', 'pg_catalog', 'information_schema')
@@ -54,7 +54,7 @@ test('while months pass, what runs by itself runs at its hour', async () => {
   const jobs = [{ name: 'a.b', cron: '5 0,4 1 * *', work: async () => void hours.push(new Date().toISOString().slice(0, 16)) }]
   setClock('2026-12-31T23:50:00+08:00')
   const { passTime } = await import('../../test/passTime.ts')
-  await passTime({ ...home.house, jobs }, new Date('2027-03-01T09:00:00+08:00'))
+  await passTime({ ...testApp.app, jobs }, new Date('2027-03-01T09:00:00+08:00'))
   expect(hours).toEqual(['2027-01-01T00:05', '2027-01-01T04:05', '2027-02-01T00:05', '2027-02-01T04:05', '2027-03-01T00:05'])
   expect(new Date().toISOString().slice(0, 16)).toBe('2027-03-01T01:00')
 })

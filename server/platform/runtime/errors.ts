@@ -1,6 +1,6 @@
 /** What can go wrong, as codes with a sentence a person can act on; presented as RFC 9457 problem+json. */
 
-export interface Sentence {
+export interface LocalizedText {
   zh: string
   en: string
 }
@@ -9,11 +9,11 @@ export interface Sentence {
 export interface FieldProblem {
   path: string
   /** Both languages, as a sentence or written `中文 / English`. */
-  message: Sentence | string
+  message: LocalizedText | string
 }
 
 /** Messages of the contract are written `中文 / English`; takes the reader's half. */
-export function inLanguage(message: Sentence | string, language: 'zh' | 'en'): string {
+export function inLanguage(message: LocalizedText | string, language: 'zh' | 'en'): string {
   if (typeof message !== 'string') return message[language]
   const [zh = '', en = zh] = message.split(/\s*\/ /, 2)
   return language === 'zh' ? zh : en
@@ -109,7 +109,7 @@ const known = {
 export class DomainError extends Error {
   readonly code: string
   readonly status: number
-  readonly sentence: Sentence
+  readonly sentence: LocalizedText
   readonly fields: FieldProblem[]
   /** Seconds after which a retry makes sense. */
   readonly retryAfter: number | undefined
@@ -118,7 +118,7 @@ export class DomainError extends Error {
 
   constructor(
     code: string,
-    more: { sentence?: Sentence; status?: number; fields?: FieldProblem[]; retryAfter?: number; keepsWrites?: boolean } = {},
+    more: { sentence?: LocalizedText; status?: number; fields?: FieldProblem[]; retryAfter?: number; keepsWrites?: boolean } = {},
   ) {
     super(code)
     const entry: readonly [number, string, string] = (known as Record<string, readonly [number, string, string]>)[code] ?? [409, code, code]
@@ -132,20 +132,20 @@ export class DomainError extends Error {
 }
 
 /** What cannot be done as things stand, with a sentence that says why and what to do instead. */
-export const cannot = (code: string, zh: string, en: string): DomainError => new DomainError(code, { sentence: { zh, en } })
+export const domainError = (code: string, zh: string, en: string): DomainError => new DomainError(code, { sentence: { zh, en } })
 
 /** A field that is wrong, named, in both languages. */
-export const wrong = (code: string, path: string, zh: string, en: string): DomainError =>
+export const validationError = (code: string, path: string, zh: string, en: string): DomainError =>
   new DomainError(code, { status: 400, sentence: { zh, en }, fields: [{ path, message: `${zh} / ${en}` }] })
 
 /** Refuses what does not fit; does nothing when all fits. @param field of the body at which it is said, where it has another name */
-export function refuseMisfit(amiss: { code: string; field: string; sentence: Sentence } | undefined, field = amiss?.field): void {
-  if (amiss !== undefined) throw wrong(amiss.code, `body.${field}`, amiss.sentence.zh, amiss.sentence.en)
+export function assertNoViolation(amiss: { code: string; field: string; sentence: LocalizedText } | undefined, field = amiss?.field): void {
+  if (amiss !== undefined) throw validationError(amiss.code, `body.${field}`, amiss.sentence.zh, amiss.sentence.en)
 }
 
 /** Of a list: the mark of the page is none that was given. */
-export const wrongCursor = (): DomainError =>
-  wrong('INVALID', 'query.cursor', '翻页标记无效，请从第一页开始。', 'Start from the first page.')
+export const invalidCursor = (): DomainError =>
+  validationError('INVALID', 'query.cursor', '翻页标记无效，请从第一页开始。', 'Start from the first page.')
 
 /** The body of a problem+json answer in the reader's language. */
 export function problem(error: DomainError, language: 'zh' | 'en', instance: string) {

@@ -15,7 +15,7 @@ import { brotliCompressSync, constants } from 'node:zlib'
 import sharp from 'sharp'
 import { putFile } from '#contract/portal/files'
 import type * as platform from '#platform'
-import type { House, Module } from '#platform'
+import type { App, Module } from '#platform'
 import type * as openModule from '../../open.ts'
 import type * as seedModule from '../../seed.ts'
 import { databaseUrl, onServer } from '../database.ts'
@@ -58,7 +58,7 @@ async function unpack(commit: string): Promise<string> {
   return tree
 }
 
-async function open(tree: string): Promise<House> {
+async function open(tree: string): Promise<App> {
   const { readConfig } = (await import(join(tree, 'server/platform/index.ts'))) as typeof platform
   const { openYigongli } = (await import(join(tree, 'server/open.ts'))) as typeof openModule
   return openYigongli(readConfig({ DATA_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' }), url)

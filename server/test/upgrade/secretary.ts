@@ -5,7 +5,7 @@ import { requestCode, signIn } from '#contract/portal/identity'
 import { listGatherings } from '#contract/party-life/meetings'
 import { listMembers } from '#contract/directory/members'
 import { placeOf, type ReturnsOf } from '#contract/operation'
-import { type House, sessionCookie } from '#platform'
+import { type App, sessionCookie } from '#platform'
 import { Person } from '../person.ts'
 
 const phone = '19900000001'
@@ -29,7 +29,7 @@ export interface Visible {
 }
 
 /** Signs in on a new device with the code that the demo shows. @throws Error when that is refused */
-export async function signInSecretary(app: House['app']): Promise<Session> {
+export async function signInSecretary(app: App['http']): Promise<Session> {
   const { demoCode: code } = await new Person(app).call(requestCode, { body: { phone } })
   const deviceId = randomUUID()
   const response = await app.inject({ method: signIn.method, url: placeOf(signIn), payload: { phone, code, deviceId } })
@@ -42,7 +42,7 @@ export async function signInSecretary(app: House['app']): Promise<Session> {
 }
 
 /** Reads the branch's members and meetings, and the photo. */
-export async function readVisible(app: House['app'], session: Session): Promise<Visible> {
+export async function readVisible(app: App['http'], session: Session): Promise<Visible> {
   const secretary = new Person(app, session)
   const request = { params: { organisationId: session.branchId }, query: { limit: 100 } }
   const members = await secretary.call(listMembers, request)

@@ -4,13 +4,13 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
-import { databaseUrl, house, onServer } from '#test-app'
-import { type House, migrate, migrationFolders, platformTables, readConfig, setClock } from '#platform'
+import { databaseUrl, createTestDatabase, onServer } from '#test-app'
+import { type App, migrate, migrationFolders, platformTables, readConfig, setClock } from '#platform'
 import { modules } from '../../modules.ts'
 import { openYigongli } from '../../open.ts'
-import { mustBeOfZone } from '../../zone.ts'
-import { doAdded } from '../passTime.ts'
-import { assertTrue } from '../projectionConsistency.ts'
+import { assertZone } from '../../zone.ts'
+import { runQueuedJobs } from '../passTime.ts'
+import { assertProjectionsConsistent } from '../projectionConsistency.ts'
 import { type Fixture, readFixture, restoreFixture } from './fixture.ts'
 import { describeSchema, query, summariseTables } from './inspect.ts'
 import { readVisible, signInSecretary } from './secretary.ts'
@@ -27,7 +27,7 @@ const startingPoints = [
 let freshSchema: string[]
 
 beforeAll(async () => {
-  const fresh = await house()
+  const fresh = await createTestDatabase()
   freshSchema = await describeSchema(fresh.url).finally(() => fresh.close())
 })
 
@@ -60,14 +60,14 @@ describe.each(startingPoints)('data of $name', ({ release, isStranded, replaced 
     const broken = { name: 'broken', folder: join(dataDir, 'broken'), tables: [] }
     await mkdir(broken.folder)
     await writeFile(join(broken.folder, '001.sql'), 'select 1 / 0')
-    await mustBeOfZone(url, 'extranet')
+    await assertZone(url, 'extranet')
     await expect(migrate(url, [...migrationFolders(modules), broken])).rejects.toThrow(/broken\/001\.sql 失败.*\n数据库未作任何改动/)
     expect(await describeSchema(url)).toEqual(schema)
     expect(await summariseTables(url)).toEqual(before)
   })
 
   describe('after the upgrade', () => {
-    let upgraded: House
+    let upgraded: App
 
     beforeAll(async () => {
       upgraded = await openYigongli(readConfig({ DATA_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' }), url)
@@ -116,13 +116,13 @@ describe.each(startingPoints)('data of $name', ({ release, isStranded, replaced 
     test('has a case for each promise and rectification, once the queued jobs have run', async () => {
       const rowsOf = (table: string) => before[table]?.rows ?? 0
       const expected = rowsOf('cases."case"') + rowsOf('reviews.promise') + rowsOf('reviews.rectification')
-      await doAdded(upgraded, 'cases.openPast')
+      await runQueuedJobs(upgraded, 'cases.openPast')
       expect(await query(url, 'select from cases.case')).toHaveLength(expected)
     })
 
     test('has counters and duties that agree with the records, once the queued recount has run', async () => {
-      await doAdded(upgraded, 'overview.countAgain')
-      await expect(assertTrue(upgraded)).resolves.toBeUndefined()
+      await runQueuedJobs(upgraded, 'overview.countAgain')
+      await expect(assertProjectionsConsistent(upgraded)).resolves.toBeUndefined()
     })
   })
 })

@@ -10,12 +10,12 @@ import { listItems } from '#contract/public-services/services'
 
 import { isServed } from '../../shared/core/cases/useBegins.ts'
 import { dayOf, showDay } from '../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { pathTo, pathToGathering, workPath } from '../ui/address.ts'
 import { areaOf, isWorkOf, kindPages, pathOf, workPages } from '../ui/areas.ts'
-import { useMay, usePages } from '../ui/permissions.ts'
+import { usePermission, usePermittedPages } from '../ui/permissions.ts'
 
 interface Goal {
   key: string
@@ -34,11 +34,11 @@ interface FindProps {
 
 export function Find({ organisationId, onClose }: FindProps) {
   const t = useT()
-  const may = useMay()
-  const pagesOf = usePages()
+  const may = usePermission()
+  const pagesOf = usePermittedPages()
   const { post } = useSession()
   const handles = may('handle:case')
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const id = useId()
   const dialog = useRef<HTMLDialogElement>(null)
@@ -101,12 +101,14 @@ export function Find({ organisationId, onClose }: FindProps) {
           })),
         ]
   const items: Goal[] = (words === '' ? [] : (procedures ?? []))
-    .filter((one) => `${say(one.words)} ${one.spelt} ${one.group ? say(one.group) : ''}`.toLowerCase().includes(words.toLowerCase()))
+    .filter((one) =>
+      `${localize(one.words)} ${one.spelt} ${one.group ? localize(one.group) : ''}`.toLowerCase().includes(words.toLowerCase()),
+    )
     .flatMap((kind) => {
       const { code: key, area, agencies, begins } = kind
       // It was found among the pages.
       if (key in kindPages) return []
-      const name = say(kind.words)
+      const name = localize(kind.words)
       const inArea = { key, name, note: t(`console.area.${areaOf(workPages[area]) ?? 'services'}`), path: workPath(area, key) }
       if (!handles) return area !== 'services' && isWorkOf(true, kind) && pagesOf().includes(workPages[area]) ? [inArea] : []
       // What an agency writes down itself stands in its work area; what people ask for is applied for at the counter.
@@ -116,12 +118,12 @@ export function Find({ organisationId, onClose }: FindProps) {
   const asked: Goal[] = (handles && words.length > 1 ? cases : []).map((row) => ({
     key: row.id,
     name: row.name,
-    note: [say(row.words), say(row.stateWords), numberInParts(row.number)].join(' · '),
+    note: [localize(row.words), localize(row.stateWords), numberInParts(row.number)].join(' · '),
     path: `/cases?view=all&case=${row.id}`,
   }))
   const catalogued: Goal[] = (handles && words !== '' ? (inCatalogue.data?.items ?? []) : []).map(({ code, name, example }) => ({
     key: code,
-    name: say(name),
+    name: localize(name),
     note: t(example ? 'console.find.example' : 'console.page.catalogue'),
     path: `/catalogue?q=${encodeURIComponent(name.zh)}&item=${code}`,
   }))

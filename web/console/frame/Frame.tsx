@@ -10,7 +10,7 @@ import { OrganisationTree } from '../directory/organisations/tree/OrganisationTr
 import { pathTo } from '../ui/address.ts'
 import { pageAt } from '../ui/areas.ts'
 import { Head } from './Head.tsx'
-import { useMay, usePages } from '../ui/permissions.ts'
+import { usePermission, usePermittedPages } from '../ui/permissions.ts'
 import { Own } from './Own.tsx'
 import { Rail } from './Rail.tsx'
 import { Selected } from './Selected.tsx'
@@ -34,8 +34,8 @@ const lookMilliseconds = 15_000
 function Inside() {
   const t = useT()
   const { me, post } = useSession()
-  const may = useMay()
-  const pagesOf = usePages()
+  const may = usePermission()
+  const pagesOf = usePermittedPages()
   const [path] = useLocation()
   const [finding, setFinding] = useState(false)
   const [tree, setTree] = useState({ open: false, path })

@@ -3,12 +3,12 @@ import { Link, useLocation } from 'wouter'
 import { zones } from '#contract/portal/identity'
 import { listNotifications } from '#contract/portal/notifications'
 import { getOrganisation } from '#contract/directory/organisations'
-import { setLanguage, useLanguage, useSay, useT } from '../../shared/i18n.ts'
-import { chooseElder, chooseTheme, useElder, useTheme } from '../../shared/appearance.ts'
+import { setLanguage, useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
+import { chooseElder, chooseTheme, useLargeText, useTheme } from '../../shared/appearance.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { forgetDrafts } from '../ui/field/draft.ts'
-import { useMay } from '../ui/permissions.ts'
+import { usePermission } from '../ui/permissions.ts'
 
 interface HeadProps {
   onFind: () => void
@@ -20,9 +20,9 @@ export function Head({ onFind, scope }: HeadProps) {
   const t = useT()
   const language = useLanguage()
   const theme = useTheme()
-  const elder = useElder()
+  const elder = useLargeText()
   const { me, signOut } = useSession()
-  const handles = useMay()('handle:case')
+  const handles = usePermission()('handle:case')
   const unread = useOperation(listNotifications, { query: { limit: 1 } }).data?.unread ?? 0
   return (
     <header className="head">
@@ -113,14 +113,14 @@ function Scope({ id, open, onOpen }: NonNullable<HeadProps['scope']>) {
 /** In which post one acts. Rights never add up, so the post always stands in sight. */
 function PostChoice() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const [, go] = useLocation()
   const { me, post, choosePost } = useSession()
   if (post === null) return null
   if (me.posts.length === 1) {
     return (
       <span className="head-post">
-        <b>{say(post.roleName)}</b> {post.organisationName}
+        <b>{localize(post.roleName)}</b> {post.organisationName}
       </span>
     )
   }
@@ -136,7 +136,7 @@ function PostChoice() {
     >
       {me.posts.map((each) => (
         <option key={each.id} value={each.id}>
-          {say(each.roleName)} · {each.organisationName}
+          {localize(each.roleName)} · {each.organisationName}
         </option>
       ))}
     </select>

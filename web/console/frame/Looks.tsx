@@ -4,7 +4,7 @@ import enUS from 'antd/locale/en_US'
 import zhCN from 'antd/locale/zh_CN'
 import { type ReactNode, useMemo } from 'react'
 import { useLanguage } from '../../shared/i18n.ts'
-import { type Theme, useElder, useTheme } from '../../shared/appearance.ts'
+import { type Theme, useLargeText, useTheme } from '../../shared/appearance.ts'
 import { dark, darkElder, light, lightElder } from '../../shared/tokens.ts'
 
 const nonce = document.querySelector<HTMLMetaElement>('meta[name="csp-nonce"]')?.content ?? ''
@@ -64,7 +64,7 @@ function themeOf(name: Theme, elder: boolean): ThemeConfig {
 export function Looks({ children }: { children: ReactNode }) {
   const name = useTheme()
   const language = useLanguage()
-  const elder = useElder()
+  const elder = useLargeText()
   const theme = useMemo(() => themeOf(name, elder), [name, elder])
   return (
     <ConfigProvider

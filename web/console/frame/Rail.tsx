@@ -17,7 +17,7 @@ import type { ComponentType } from 'react'
 import { Link, useLocation } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
 import { type Area, areaOf, areas, pageAt, pathOf } from '../ui/areas.ts'
-import { usePages } from '../ui/permissions.ts'
+import { usePermittedPages } from '../ui/permissions.ts'
 
 export const icons: Record<Exclude<Area, 'me'>, ComponentType> = {
   today: HomeOutlined,
@@ -37,7 +37,7 @@ export const icons: Record<Exclude<Area, 'me'>, ComponentType> = {
 /** @param scope id of the organisation one looks at: it stays when one goes to another area */
 export function Rail({ scope }: { scope: string }) {
   const t = useT()
-  const pagesOf = usePages()
+  const pagesOf = usePermittedPages()
   const [path] = useLocation()
   const here = areaOf(pageAt(path))
   return (

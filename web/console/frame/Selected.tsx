@@ -12,17 +12,17 @@ import { ChangesPage } from '../directory/organisations/changes/ChangesPage.tsx'
 import { DutiesPage } from '../party-life/duties/DutiesPage.tsx'
 import { GatheringPage } from '../party-life/meetings/gathering/GatheringPage.tsx'
 import { GatheringsPage } from '../party-life/meetings/gatherings/GatheringsPage.tsx'
-import { Mark } from '../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../ui/list/StatusBadge.tsx'
 import { MembersPage } from '../directory/members/MembersPage.tsx'
 import type { Organisation } from '../directory/organisations/organisation/organisation.ts'
 import { OrganisationPage } from '../directory/organisations/organisation/OrganisationPage.tsx'
 import { StudyPage } from '../party-life/study/StudyPage.tsx'
 import { ReviewsPage } from '../party-life/reviews/ReviewsPage.tsx'
 import { YearPage } from '../party-life/plans/YearPage.tsx'
-import { Answer } from '../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../ui/QueryBoundary.tsx'
 import { pathTo } from '../ui/address.ts'
 import { type Page, pageAt } from '../ui/areas.ts'
-import { usePages } from '../ui/permissions.ts'
+import { usePermittedPages } from '../ui/permissions.ts'
 import { Missing } from '../ui/Missing.tsx'
 import { Tabs } from '../ui/Tabs.tsx'
 
@@ -48,15 +48,15 @@ const shown: Partial<Record<Page, ComponentType<{ organisation: Organisation }>>
 export function Selected({ organisationId }: { organisationId: string }) {
   const t = useT()
   const language = useLanguage()
-  const pagesOf = usePages()
+  const pagesOf = usePermittedPages()
   const { me } = useSession()
   const [path] = useLocation()
   const page = pageAt(path)
   // Only this one has pages of its own below it.
   const Shown = page && pagesOf().includes(page) && (page === 'floating' || path === pathTo(organisationId, page)) ? shown[page] : undefined
-  const asked = useOperation(getOrganisation, { params: { organisationId }, query: {} })
+  const request = useOperation(getOrganisation, { params: { organisationId }, query: {} })
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(organisation) => (
         <div className="selected">
           <LocalRules county={organisation.county} />
@@ -68,7 +68,9 @@ export function Selected({ organisationId }: { organisationId: string }) {
                 {organisation.dissolvedOn !== null && (
                   <>
                     {' '}
-                    <Mark tone="late">{t('console.organisation.ended', { day: showDay(organisation.dissolvedOn, language) })}</Mark>
+                    <StatusBadge tone="late">
+                      {t('console.organisation.ended', { day: showDay(organisation.dissolvedOn, language) })}
+                    </StatusBadge>
                   </>
                 )}
               </h1>
@@ -92,7 +94,7 @@ export function Selected({ organisationId }: { organisationId: string }) {
           </Suspense>
         </div>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }
 

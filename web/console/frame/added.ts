@@ -1,7 +1,7 @@
 /** What another build of the console adds to it before it starts, and leaves out. */
 import { type ComponentType, lazy } from 'react'
 import type { Permission } from '#contract/roles'
-import { addWords, wordsOf } from '../../shared/i18n.ts'
+import { addTranslations, wordsOf } from '../../shared/i18n.ts'
 import { type Area, areaOf, areas, type Page, pages, type Place, places } from '../ui/areas.ts'
 import { shown } from './Own.tsx'
 import { icons } from './Rail.tsx'
@@ -17,7 +17,7 @@ export function addArea(area: string, name: string, icon: ComponentType): void {
   all.splice(all.indexOf('talent'), 0, area)
   Object.assign(icons, { [area]: icon })
   const { zh, en } = wordsOf(name)
-  addWords({ console: { area: { [area]: zh } } }, { console: { area: { [area]: en } } })
+  addTranslations({ console: { area: { [area]: zh } } }, { console: { area: { [area]: en } } })
 }
 
 /** @param path `/name`; what is open on the page stands in the query @param name key of its word */
@@ -28,5 +28,5 @@ export function addPage(path: string, area: string, needs: Permission, name: str
   shown[page] = lazy(async () => ({ default: await load() }))
   const words = (text: string) => ({ console: { page: { [page]: text }, find: { spelt: { [page]: page } } } })
   const { zh, en } = wordsOf(name)
-  addWords(words(zh), words(en))
+  addTranslations(words(zh), words(en))
 }

@@ -1,25 +1,25 @@
 /** Which organisations below need help: what has waited longest first, with the reason and what one can do. */
 import { Link } from 'wouter'
 import { listToHelp } from '#contract/party-life/duties'
-import { useSay, useT } from '../../shared/i18n.ts'
+import { useLocalize, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { lackInWords } from '../../shared/party-life/duties/ruleName.ts'
 import { Ring } from '../party-life/duties/Ring.tsx'
 import { useToday } from '../ui/field/today.ts'
-import { Answer } from '../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../ui/QueryBoundary.tsx'
 import { pathTo } from '../ui/address.ts'
 
 const mostShown = 6
 
 export function Below({ organisationId }: { organisationId: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const today = useToday()
-  const asked = useOperation(listToHelp, { params: { organisationId }, query: { order: 'waiting', limit: mostShown } })
+  const request = useOperation(listToHelp, { params: { organisationId }, query: { order: 'waiting', limit: mostShown } })
   return (
     <section aria-labelledby="below">
       <h2 id="below">{t('console.today.help')}</h2>
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items }) =>
           items.length === 0 ? (
             <p className="quiet">{t('console.today.noHelp')}</p>
@@ -36,7 +36,7 @@ export function Below({ organisationId }: { organisationId: string }) {
                       {trail !== '' && <small>{trail}</small>}
                       {first && (
                         <p>
-                          {lackInWords(first, today, t)} {say(first.help)}{' '}
+                          {lackInWords(first, today, t)} {localize(first.help)}{' '}
                           {!others && more.length > 0 && t('console.today.more', { count: more.length })}
                         </p>
                       )}
@@ -51,7 +51,7 @@ export function Below({ organisationId }: { organisationId: string }) {
             </>
           )
         }
-      </Answer>
+      </QueryBoundary>
     </section>
   )
 }

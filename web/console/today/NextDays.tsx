@@ -6,10 +6,10 @@ import { showMoment } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useToday } from '../ui/field/today.ts'
-import { Answer } from '../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../ui/QueryBoundary.tsx'
 import { pathTo, pathToGathering } from '../ui/address.ts'
 import { stateTones } from '../party-life/meetings/gatherings/rows.ts'
-import { Mark } from '../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../ui/list/StatusBadge.tsx'
 
 const mostShown = 8
 
@@ -18,11 +18,11 @@ export function NextDays({ organisationId }: { organisationId: string }) {
   const language = useLanguage()
   const today = useToday()
   const query = { from: today, until: addDays(today, 6), order: 'soonest', limit: mostShown } as const
-  const asked = useOperation(listGatherings, { params: { organisationId }, query })
+  const request = useOperation(listGatherings, { params: { organisationId }, query })
   return (
     <section aria-labelledby="next">
       <h2 id="next">{t('console.today.week')}</h2>
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items: soon }) => (
           <>
             <p className="quiet">
@@ -37,13 +37,13 @@ export function NextDays({ organisationId }: { organisationId: string }) {
                     <Link href={pathToGathering(organisationId, row)}>{row.title}</Link>
                     <p>{[row.organisationName, row.place].filter((part) => part !== '').join(' · ')}</p>
                   </div>
-                  <Mark tone={stateTones[row.state]}>{t(gatheringStates.words[row.state])}</Mark>
+                  <StatusBadge tone={stateTones[row.state]}>{t(gatheringStates.words[row.state])}</StatusBadge>
                 </li>
               ))}
             </ul>
           </>
         )}
-      </Answer>
+      </QueryBoundary>
     </section>
   )
 }

@@ -6,11 +6,11 @@ import { listGatherings } from '#contract/party-life/meetings'
 import { addDays } from '#rules'
 import { showDayOfMonth } from '../../shared/dates.ts'
 import { type Duty, isElection, isReview, urgent, wayOf } from '../../shared/party-life/duties/duties.ts'
-import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { periodInYear } from '../../shared/period.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useToday } from '../ui/field/today.ts'
-import { Answer } from '../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../ui/QueryBoundary.tsx'
 import { pathTo, pathToGathering, workPath } from '../ui/address.ts'
 
 /** As on the phone: what was missed longer ago is history and stands with the duties. */
@@ -20,17 +20,17 @@ const mostShown = 6
 
 export function OwnDuties({ organisationId }: { organisationId: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const today = useToday()
   const query = { from: addDays(today, -backDays), until: addDays(today, aheadDays), limit: 200 }
-  const asked = useOperation(listDuties, { params: { organisationId }, query })
+  const request = useOperation(listDuties, { params: { organisationId }, query })
   const gatherings = useOperation(listGatherings, { params: { organisationId }, query: { reach: 'own', ...query } }).data?.items
   const wayTo = (duty: Duty): { href: string; act: string; note: string } => {
     if (isReview(duty))
       return { href: pathTo(organisationId, 'reviews'), act: t('shared.dutyWay.toReview'), note: t('shared.dutyWay.review') }
     const way = wayOf(duty, gatherings ?? [], today)
-    const note = say(duty.why)
+    const note = localize(duty.why)
     if (isElection(duty)) return { href: `${workPath('membership', 'election')}&new=yes`, act: t('shared.dutyWay.toElect'), note }
     const look = t('console.today.look')
     if (way === undefined) return { href: pathTo(organisationId, 'duties'), act: look, note }
@@ -48,7 +48,7 @@ export function OwnDuties({ organisationId }: { organisationId: string }) {
     }
   }
   return (
-    <Answer asked={{ ...asked, data: gatherings && asked.data }}>
+    <QueryBoundary asked={{ ...request, data: gatherings && request.data }}>
       {({ items }) => {
         const open = urgent(items, gatherings ?? [], today).slice(0, mostShown)
         if (open.length === 0) return null
@@ -76,6 +76,6 @@ export function OwnDuties({ organisationId }: { organisationId: string }) {
           </section>
         )
       }}
-    </Answer>
+    </QueryBoundary>
   )
 }

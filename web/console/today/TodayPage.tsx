@@ -1,14 +1,14 @@
 /** 今天: what waits for me with its one button, what is due in the own branch, the figures of its systems, where help is needed below, the next days. */
 import { listNotifications } from '#contract/portal/notifications'
 import { showDay } from '../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { TurnTitle } from '../../shared/TurnTitle.tsx'
 import { useTurns, whatWaits } from '../../shared/tasks.ts'
 import { useToday } from '../ui/field/today.ts'
-import { Answer } from '../ui/QueryBoundary.tsx'
-import { useMay } from '../ui/permissions.ts'
+import { QueryBoundary } from '../ui/QueryBoundary.tsx'
+import { usePermission } from '../ui/permissions.ts'
 import { PlaceLink } from '../ui/PlaceLink.tsx'
 import { Below } from './Below.tsx'
 import { Figures } from './Figures.tsx'
@@ -19,9 +19,9 @@ import './today.css'
 
 export function TodayPage() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
-  const may = useMay()
+  const may = usePermission()
   const today = useToday()
   const { me, post } = useSession()
   const reads = post !== null && may('read:organisation')
@@ -31,7 +31,7 @@ export function TodayPage() {
     <div className="page today reading">
       <p className="quiet">
         {showDay(today, language)}
-        {post !== null && ` · ${post.organisationName} · ${say(post.roleName)}`}
+        {post !== null && ` · ${post.organisationName} · ${localize(post.roleName)}`}
       </p>
       <Turns quiet={reads && may('read:gathering')} />
       {reads && may('write:gathering') && <OwnDuties organisationId={post.organisationId} />}
@@ -49,14 +49,14 @@ export function TodayPage() {
 function Turns({ quiet }: { quiet: boolean }) {
   const t = useT()
   const { post, choosePost } = useSession()
-  const asked = useOperation(listNotifications, whatWaits)
+  const request = useOperation(listNotifications, whatWaits)
   // Votes are cast on one's own phone: nobody else is to see them, nor that somebody votes on paper.
   const turns = useTurns().filter(({ votes }) => !votes)
-  if (quiet && asked.data !== undefined && turns.length === 0) return null
+  if (quiet && request.data !== undefined && turns.length === 0) return null
   return (
     <section aria-labelledby="turns">
       <h2 id="turns">{t('console.today.turns')}</h2>
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {() =>
           turns.length === 0 ? (
             <p className="quiet">{t('console.today.noTurns')}</p>
@@ -80,7 +80,7 @@ function Turns({ quiet }: { quiet: boolean }) {
             </ul>
           )
         }
-      </Answer>
+      </QueryBoundary>
     </section>
   )
 }

@@ -9,7 +9,7 @@ interface AnswerProps<Data> {
   children: (data: Data) => ReactNode
 }
 
-export function Answer<Data>({ asked, children }: AnswerProps<Data>) {
+export function QueryBoundary<Data>({ asked, children }: AnswerProps<Data>) {
   const retry = () => void asked.refetch()
   if (asked.data === undefined) return asked.error ? <Failed problem={asked.error} retry={retry} /> : <Loading />
   return (

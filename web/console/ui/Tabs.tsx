@@ -2,12 +2,12 @@ import { useLocation } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
 import { areaOf, pageAt, pathOf } from './areas.ts'
 import { Links } from './Links.tsx'
-import { usePages } from './permissions.ts'
+import { usePermittedPages } from './permissions.ts'
 
 /** The pages of the work area one is in. One page alone needs none. */
 export function Tabs({ organisationId = '' }: { organisationId?: string }) {
   const t = useT()
-  const pagesOf = usePages()
+  const pagesOf = usePermittedPages()
   const [path] = useLocation()
   const here = pageAt(path)
   const pages = pagesOf(areaOf(here))

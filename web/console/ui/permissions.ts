@@ -6,7 +6,7 @@ import { type Area, type Page, pagesFor } from './areas.ts'
 const outsideOnly: readonly Permission[] = ['write:member', 'change:organisation', 'correct:organisation', 'approve:organisation']
 
 /** May the post one acts in do this, there? A committee does some things for itself only. The server decides; this only spares showing what would be refused. */
-export function useMay(): (permission: Permission, organisationId?: string) => boolean {
+export function usePermission(): (permission: Permission, organisationId?: string) => boolean {
   const { me, post } = useSession()
   return (permission, organisationId) =>
     post !== null &&
@@ -16,14 +16,14 @@ export function useMay(): (permission: Permission, organisationId?: string) => b
 }
 
 /** The pages of the post one acts in, of one area or of all. */
-export function usePages(): (area?: Area) => Page[] {
-  const may = useMay()
+export function usePermittedPages(): (area?: Area) => Page[] {
+  const may = usePermission()
   const { post } = useSession()
   return (area) => pagesFor((permission) => may(permission, post?.organisationId), post?.organisationKind, area)
 }
 
 /** May they begin a case of this kind for this organisation? Asked with its `begins`; null: only people do. */
 export function useMayBegin(): (needs: string | null, organisationId: string) => boolean {
-  const may = useMay()
+  const may = usePermission()
   return (needs, organisationId) => needs !== null && may(needs as Permission, organisationId)
 }

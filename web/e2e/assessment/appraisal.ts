@@ -3,7 +3,7 @@ import { expect } from 'vitest'
 import { getAppraisal, putAppraisal, putComment } from '#contract/appraisal/appraisals'
 import { voteOnSecretaries } from '../../../server/test/appraisal.ts'
 import { Person } from '../../../server/test/person.ts'
-import { inBothThemes } from '../testSite.ts'
+import { checkBothThemes } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 
 interface Cast {
@@ -28,7 +28,7 @@ export async function appraise(
   await phone.getByLabel('述职', { exact: true }).fill('偏远道班的党课开得少。明年书记每季度到道班讲一次。')
   await phone.getByRole('button', { name: '交述职' }).click()
   await phone.getByText('已交。').waitFor()
-  await inBothThemes(phone, 'appraisal-report')
+  await checkBothThemes(phone, 'appraisal-report')
 
   const desk = await stage.open(office, '/console', { size: 'console' })
   await desk.getByRole('link', { name: /去开始/ }).click()
@@ -43,13 +43,13 @@ export async function appraise(
   const voting = await stage.open(first, '/')
   await voting.getByRole('link', { name: /去投票/ }).click()
   await voting.getByRole('group', { name: own.name, exact: true }).getByLabel('较好').check()
-  await inBothThemes(voting, 'appraisal-ballot')
+  await checkBothThemes(voting, 'appraisal-ballot')
   await voting.getByRole('button', { name: '投进票箱' }).click()
   await voting.getByRole('dialog').getByRole('button', { name: '投进票箱' }).click()
   await voting.getByText('您已投票').waitFor()
   const rows = reports.map(({ memberId }) => ({ memberId, grade: 'GOOD' as const }))
   for (const voter of others)
-    await voteOnSecretaries(voter, new Person(stage.house.app), { organisationId: params.organisationId, year: String(year) }, rows)
+    await voteOnSecretaries(voter, new Person(stage.app.http), { organisationId: params.organisationId, year: String(year) }, rows)
 
   await step('截止计票')
   await desk.getByRole('button', { name: '反馈给书记' }).waitFor()
@@ -58,7 +58,7 @@ export async function appraise(
   await desk.getByLabel('综合评价').selectOption({ label: '好' })
   await desk.getByRole('button', { name: '保存' }).click()
   await desk.getByRole('row', { name: own.unitName }).getByText('已写').waitFor()
-  await inBothThemes(desk, 'appraisal-console')
+  await checkBothThemes(desk, 'appraisal-console')
   for (const { memberId, band, version } of (await office.call(getAppraisal, { params })).appraisal?.reports ?? []) {
     const body = { remark: '', comment: '工作扎实，继续保持。', band: 'FAIRLY_GOOD' as const, version }
     if (band === null) await office.call(putComment, { params: { ...params, secretaryId: memberId }, body })
@@ -69,6 +69,6 @@ export async function appraise(
   await phone.reload()
   await phone.getByText('综合评价：好').waitFor()
   expect(await phone.locator('.appraisal-votes dd').allTextContents()).toEqual([`${others.length} 票`, '1 票', '0 票', '0 票'])
-  await inBothThemes(phone, 'appraisal-result')
+  await checkBothThemes(phone, 'appraisal-result')
   await Promise.all([phone, desk, voting].map((page) => page.context().close()))
 }

@@ -6,7 +6,7 @@ import type { Role } from '#contract/roles'
 import { Scope, sql } from '#platform'
 import { bureauDay, inviteMembers, nextWorkingDay, type OfAssessment, readPanels } from '../../../server/test/panels.ts'
 import { Person } from '../../../server/test/person.ts'
-import { inBothThemes, keepPicture, looked } from '../testSite.ts'
+import { checkBothThemes, saveScreenshot, checkPage } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 
 /** Thirty sit, and the others can stand in. */
@@ -19,8 +19,8 @@ export const holderOf = (stage: Stage, role: Role, id: string): Promise<Person> 
       select a.id as "accountId", p.id as "postId", a.subject_id as "memberId" from platform.account a join platform.post p on p.account_id = a.id
       where ${id} in (a.id, p.node_id) and p.role = ${role} and coalesce(p.until_day, 'infinity') >= platform.today() order by p.id limit 1`)
     const deviceId = randomUUID()
-    const token = await stage.house.services.identity.openSession(ctx, held.accountId, deviceId, '测试设备')
-    return new Person(stage.house.app, { ...held, token, deviceId })
+    const token = await stage.app.services.identity.openSession(ctx, held.accountId, deviceId, '测试设备')
+    return new Person(stage.app.http, { ...held, token, deviceId })
   })
 
 /** Members of the units who have an account, no office, and a name that nobody else there has. */
@@ -43,7 +43,7 @@ export async function drawAndSchedule(stage: Stage, office: Person, params: OfAs
   await desk.getByRole('button', { name: '邀请专家' }).click()
   await desk.getByLabel('本级和下级的党员').fill(first.name)
   await desk.locator('.ant-select-item-option').filter({ hasText: first.name }).first().click()
-  await looked(desk, 'panels-invite')
+  await checkPage(desk, 'panels-invite')
   await desk.getByRole('button', { name: '发出邀请（1位）' }).click()
   await desk.getByRole('row', { name: first.name }).waitFor()
   await inviteMembers(
@@ -61,7 +61,7 @@ export async function drawAndSchedule(stage: Stage, office: Person, params: OfAs
   await phone.getByLabel('还有要回避的单位吗？').selectOption({ index: 1 })
   await phone.getByRole('button', { name: '有亲属' }).click()
   await phone.getByText(`有亲属 · ${first.name}申报`).waitFor()
-  await inBothThemes(phone, 'panels-invitation')
+  await checkBothThemes(phone, 'panels-invitation')
   await phone.getByRole('button', { name: '我参加' }).click()
   await phone.getByText('您已答应').waitFor()
   for (const { accountId } of others)
@@ -73,18 +73,18 @@ export async function drawAndSchedule(stage: Stage, office: Person, params: OfAs
   await desk.getByLabel('分几组').fill('6')
   await desk.locator('.panels-form').getByText('基层党建').click()
   await desk.locator('.panels-form').getByText('工程技术').click()
-  await looked(desk, 'panels-draw')
+  await checkPage(desk, 'panels-draw')
   await desk.getByRole('button', { name: /^抽\s?签$/ }).click()
   await desk.getByRole('heading', { name: '第6组' }).waitFor()
   await desk.locator('.panel-members button').first().click()
-  await inBothThemes(desk, 'panels-drawn')
+  await checkBothThemes(desk, 'panels-drawn')
 
   await desk.getByRole('link', { name: '去排日程' }).click()
   await desk.getByLabel('第1天').fill(day)
   await desk.getByLabel('考核室（间）').fill('3')
   await desk.getByRole('button', { name: '排日程' }).click()
   await desk.getByText('3间考核室在大家有空时只排得下12场').waitFor()
-  await looked(desk, 'panels-obstacle')
+  await checkPage(desk, 'panels-obstacle')
   await desk.getByRole('button', { name: '用4间考核室' }).click()
   await desk.locator('.slot').nth(15).waitFor()
   await office.call(putSchedule, { params, body: bureauDay(day) })
@@ -94,26 +94,26 @@ export async function drawAndSchedule(stage: Stage, office: Person, params: OfAs
     .first()
     .click()
   await desk.getByRole('alert').getByText('时间重叠').first().waitFor()
-  await inBothThemes(desk, 'panels-clash')
+  await checkBothThemes(desk, 'panels-clash')
   await desk.getByRole('button', { name: '自动调整' }).click()
   await desk.getByText('没有冲突了').waitFor()
   await desk.keyboard.press('Escape')
   await desk.getByRole('button', { name: '发出日程（16场）' }).click()
   await desk.getByText('已通知16场').waitFor()
   await desk.getByText('2,310小时').waitFor()
-  await looked(desk, 'panels-schedule')
+  await checkPage(desk, 'panels-schedule')
   expect(await stage.keepPaper('考核日程', await office.call(getSchedulePaper, { params }))).toMatch(/1天120小时.*11天2310小时.*4天840小时/)
 
   const { units } = await readPanels(office, params)
   const secretary = await stage.open(await holderOf(stage, 'BRANCH_SECRETARY', units[0]?.unitId ?? ''), '/')
   await secretary.getByRole('link', { name: /答复/ }).click()
   await secretary.getByRole('button', { name: '准时参加' }).waitFor()
-  await inBothThemes(secretary, 'panels-appointment')
+  await checkBothThemes(secretary, 'panels-appointment')
   await secretary.getByRole('button', { name: '准时参加' }).click()
   await secretary.getByText('专家组是怎么抽出来的').click()
   await secretary.getByRole('button', { name: '在本机重抽一遍' }).click()
   await secretary.getByText('结果完全一样').waitFor()
-  await keepPicture(secretary, 'panels-repeated')
+  await saveScreenshot(secretary, 'panels-repeated')
   return { day, units }
 }
 
@@ -124,10 +124,10 @@ export async function watchDesk(stage: Stage, office: Person, params: OfAssessme
   await desk.locator('.desk-late').getByRole('button', { name: /^呼叫/ }).first().click()
   await desk.locator('.desk-late').getByText('正在响铃').waitFor()
   expect((await office.call(getDesk, { params })).sessions.flatMap(({ people }) => people.map(({ ring }) => ring))).toContain('RINGING')
-  await looked(desk, 'panels-desk')
+  await checkPage(desk, 'panels-desk')
   await desk.context().close()
   const wall = await stage.open(office, '/screen/desk', { size: 'screen' })
   await wall.getByRole('heading', { name: /共16场/ }).waitFor()
-  await looked(wall, 'panels-wall')
+  await checkPage(wall, 'panels-wall')
   await wall.context().close()
 }

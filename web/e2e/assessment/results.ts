@@ -5,12 +5,12 @@ import { expect } from 'vitest'
 import { listAssessed } from '#contract/appraisal/assessments'
 import { getOwnResult, getOwnResultPaper, listResults } from '#contract/appraisal/results'
 import { sql } from '#platform'
-import { inPoints } from '#rules'
+import { formatPoints } from '#rules'
 import type { Person } from '../../../server/test/person.ts'
 import { recount } from '../../../server/test/recount.ts'
 import { acceptResult, decide, faultsOfArchive, tellAll } from '../../../server/test/results.ts'
 import { readZip } from '../../../server/test/zip.ts'
-import { inBothThemes } from '../testSite.ts'
+import { checkBothThemes } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 
 interface Of {
@@ -42,7 +42,7 @@ export async function tellResults(stage: Stage, { office, reviewer, secretary, u
   await desk.getByRole('link', { name: /去反馈/ }).click()
   await desk.getByRole('row', { name: unitName }).click()
   await desk.getByLabel('做得好的').fill('防汛抢通时党员都在一线。')
-  await inBothThemes(desk, 'results-telling')
+  await checkBothThemes(desk, 'results-telling')
   await sure(desk, /反馈给这个单位/)
   await desk.getByRole('row', { name: unitName }).getByText('申诉期内').waitFor()
   await sure(desk, /按拟好的意见反馈/)
@@ -51,30 +51,30 @@ export async function tellResults(stage: Stage, { office, reviewer, secretary, u
   const phone = await stage.open(secretary, '/')
   await phone.getByRole('link', { name: /看结果/ }).click()
   await phone.getByText('防汛抢通时党员都在一线。').waitFor()
-  await inBothThemes(phone, 'results-own')
+  await checkBothThemes(phone, 'results-own')
   const own = () => secretary.call(getOwnResult, { params: at })
   const [line, other] = (await own()).versions[0]?.lines.filter(({ kind, toMend }) => kind === 'RUBRIC' && toMend) ?? []
   if (line === undefined || other === undefined) throw new Error('the panel marked this unit too well')
   await phone.getByRole('region', { name: '逐项得分' }).locator('summary', { hasText: line.name }).click()
   await phone.getByRole('button', { name: '对这一项申诉' }).click()
   await phone.getByLabel('哪里不对？').fill('连线中断，道班的现场没有看到。')
-  await inBothThemes(phone, 'results-appeal')
+  await checkBothThemes(phone, 'results-appeal')
   await phone.getByRole('button', { name: '提出申诉' }).click()
   await phone.getByText('这一项已经申诉。').waitFor()
 
   const review = await stage.open(reviewer, '/console', { size: 'console' })
   await review.getByRole('listitem').filter({ hasText: '考核申诉：待复核' }).getByRole('link').click()
   await review.getByRole('button', { name: '申诉成立，更正这一项' }).click()
-  await review.getByLabel('这一项改为几分').fill(inPoints(line.weight))
+  await review.getByLabel('这一项改为几分').fill(formatPoints(line.weight))
   await review.getByLabel('为什么？').fill('补看了道班现场，情况属实。')
-  await inBothThemes(review, 'results-review')
+  await checkBothThemes(review, 'results-review')
   await review.locator('form').getByRole('button', { name: '申诉成立，更正这一项' }).click()
   await expect.poll(async () => (await own()).state).toBe('CHANGED')
   expect(await tellAll(office, params)).toBe(1)
 
   await phone.reload()
   await phone.getByText('第2版更正了什么').waitFor()
-  await inBothThemes(phone, 'results-corrected')
+  await checkBothThemes(phone, 'results-corrected')
   expect(await stage.keepPaper('反馈意见书', await secretary.call(getOwnResultPaper, { params: at }))).toContain('补看了道班现场')
   await sure(phone, /没有异议/)
   await phone.getByText('已确定', { exact: true }).waitFor()
@@ -100,10 +100,10 @@ export async function closeYear(stage: Stage, office: Person, params: Of, headOf
   await desk.getByRole('link', { name: /去结束/ }).click()
   await sure(desk, '结束考核')
   const [download] = await Promise.all([desk.waitForEvent('download'), desk.getByRole('button', { name: /下载全部档案/ }).click()])
-  await inBothThemes(desk, 'results-closed')
+  await checkBothThemes(desk, 'results-closed')
   const zip = await readFile(await download.path())
   expect(JSON.parse(String(readZip(zip).get('8_述职评议/书记.json')))).toHaveLength(items.length)
-  expect(faultsOfArchive(readZip(zip), stage.house.services.secrets.signers)).toEqual([])
+  expect(faultsOfArchive(readZip(zip), stage.app.services.secrets.signers)).toEqual([])
   const all = await stage.inside((ctx) => recount(ctx, params.assessmentId))
   expect(all.length).toBeGreaterThanOrEqual(items.length)
   for (const { told, counted } of all) expect(told).toEqual(counted)

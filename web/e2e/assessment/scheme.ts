@@ -3,7 +3,7 @@ import { expect } from 'vitest'
 import { getScheme } from '#contract/appraisal/schemes'
 import type { Person } from '../../../server/test/person.ts'
 import { commentOn, type Of } from '../../../server/test/scheme.ts'
-import { inBothThemes } from '../testSite.ts'
+import { checkBothThemes } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 
 interface Cast {
@@ -28,7 +28,7 @@ export async function makeScheme(stage: Stage, { office, secretaryOf }: Cast, or
   await formula.fill('min(1, (themeMet + 1) / themeOwd)')
   await desk.getByText('第25个字符').waitFor()
   expect(await desk.locator('.formula mark').textContent()).toBe('themeOwd')
-  await inBothThemes(desk, 'assessment-scheme-editor')
+  await checkBothThemes(desk, 'assessment-scheme-editor')
   await formula.fill('min(1, (themeMet + 1) /')
   await press('应开展的主题党日')
   await desk.keyboard.type(')')
@@ -44,7 +44,7 @@ export async function makeScheme(stage: Stage, { office, secretaryOf }: Cast, or
   await desk.locator('summary', { hasText: '支部党员大会' }).click()
   await desk.getByRole('button', { name: /^应开的党员大会/ }).click()
   await desk.locator('.fact-rows li').first().waitFor()
-  await inBothThemes(desk, 'assessment-scheme-simulation')
+  await checkBothThemes(desk, 'assessment-scheme-simulation')
   await press('征求意见')
   await desk.getByText('还有16个单位没有回复').waitFor()
 
@@ -52,11 +52,11 @@ export async function makeScheme(stage: Stage, { office, secretaryOf }: Cast, or
   const phone = await stage.open(await secretaryOf(first), '/')
   await phone.getByRole('link', { name: /看方案/ }).click()
   await phone.getByText('重复填报：0项').waitFor()
-  await inBothThemes(phone, 'assessment-unit')
+  await checkBothThemes(phone, 'assessment-unit')
   await phone.locator('summary', { hasText: '支部党员大会' }).click()
   await phone.getByRole('button', { name: /^应开的党员大会/ }).click()
   await phone.locator('.fact-rows li').nth(2).scrollIntoViewIfNeeded()
-  await inBothThemes(phone, 'assessment-unit-rows')
+  await checkBothThemes(phone, 'assessment-unit-rows')
   await phone.getByRole('button', { name: '提意见' }).click()
   await phone.keyboard.type('汛期抢通的月份，主题党日能不能合到下个月？')
   await phone.getByRole('button', { name: '提交意见' }).click()
@@ -69,7 +69,7 @@ export async function makeScheme(stage: Stage, { office, secretaryOf }: Cast, or
     .first()
     .click()
   await desk.getByLabel('采纳还是不采纳，为什么？').fill('今年的公式已经允许少一次；确有困难的可以申请例外。')
-  await inBothThemes(desk, 'assessment-scheme-comments')
+  await checkBothThemes(desk, 'assessment-scheme-comments')
   await press('答复')
   await press('发布方案')
   await desk.getByText('方案已发布').waitFor()

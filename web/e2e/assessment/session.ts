@@ -4,7 +4,7 @@ import { expect } from 'vitest'
 import { getOwnSession, getSeatedSession } from '#contract/appraisal/sessions'
 import type { Person } from '../../../server/test/person.ts'
 import { type At, giveAllMarks } from '../../../server/test/session.ts'
-import { inBothThemes } from '../testSite.ts'
+import { checkBothThemes } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 
 interface Cast {
@@ -75,8 +75,8 @@ export async function holdLive(
   await desk.keyboard.press('Enter')
   await desk.getByRole('listitem').filter({ hasText: '情况很熟' }).waitFor()
   await desk.locator('.session-parts > *').evaluateAll((parts) => parts.forEach((part) => part.scrollTo(0, 0)))
-  await inBothThemes(desk, 'session-room')
-  await inBothThemes(phone, 'session-unit')
+  await checkBothThemes(desk, 'session-room')
+  await checkBothThemes(phone, 'session-unit')
   await meanwhile?.(desk, phone)
 
   await press(desk, '中断')
@@ -100,7 +100,7 @@ export async function holdLive(
 
   const watching = await stage.open(office, `/console/scores?session=${params.sessionId}`, { size: 'console' })
   await watching.getByText('谁也看不到分数').waitFor()
-  await inBothThemes(watching, 'session-progress')
+  await checkBothThemes(watching, 'session-progress')
 
   const own = await stage.open(last, '/')
   await task(own, '去评分')
@@ -108,17 +108,17 @@ export async function holdLive(
   await fields.first().waitFor()
   for (const [n, field] of (await fields.all()).entries()) await field.fill(n === 0 ? '55' : '87')
   await own.getByText('草稿已存到平台').waitFor()
-  await inBothThemes(own, 'session-pad')
+  await checkBothThemes(own, 'session-pad')
   await press(own, '提交评分')
   await press(own, '确定提交')
   await own.getByText('您这一项与其他专家相差较大').waitFor()
-  await inBothThemes(own, 'session-standing-out')
+  await checkBothThemes(own, 'session-standing-out')
   await own.getByLabel('我的评分').fill('84')
   await own.getByLabel('理由').fill('漏看了下半年的记录。')
   await press(own, '调整')
 
   await desk.getByText('从55改为84').waitFor()
-  await inBothThemes(desk, 'session-calibration')
+  await checkBothThemes(desk, 'session-calibration')
   await press(desk, '确定评分')
   await watching.getByRole('row', { name: unitName }).getByText('评分已定').waitFor()
   return { desk, phone, watching, own }

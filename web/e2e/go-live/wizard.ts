@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { checkCharacter } from '#rules'
 import { buildWorkbook } from '../../../server/test/importFile.ts'
-import { looked } from '../testSite.ts'
+import { checkPage } from '../testSite.ts'
 import { type County, password, phones, press } from './people.ts'
 
 export const identityNumber = (birthday: string): string => `532530${birthday}991${checkCharacter(`532530${birthday}991`)}`
@@ -53,7 +53,7 @@ export async function initialise(county: County, link: string): Promise<Page> {
   await admin.getByText('云南省 / 红河哈尼族彝族自治州').click()
   await expect.poll(() => admin.getByLabel('党组织简称').inputValue()).toBe('金平县委')
   await admin.getByRole('menu').waitFor({ state: 'hidden' })
-  await looked(admin, 'go-live-top')
+  await checkPage(admin, 'go-live-top')
   await press(admin, '下一步')
   await admin.getByLabel('平台名称').fill('金平先锋')
   await press(admin, '下一步')
@@ -67,7 +67,7 @@ export async function initialise(county: County, link: string): Promise<Page> {
     await person.getByLabel('登录密码').fill(password)
     await person.getByLabel('确认密码').fill(password)
   }
-  await looked(admin, 'go-live-administrators')
+  await checkPage(admin, 'go-live-administrators')
   await press(admin, '保存并继续')
   return admin
 }
@@ -81,10 +81,10 @@ async function importWorkbook(page: Page, step: string, sheets: Parameters<typeo
   const state = (text: string) => page.getByRole('status').getByText(text, { exact: true })
   await page.getByRole('button', { name: '开始校验' }).waitFor()
   for (const checkbox of await page.getByRole('checkbox', { name: '我已核对' }).all()) await checkbox.check()
-  await looked(page, `${picture}-mapping`)
+  await checkPage(page, `${picture}-mapping`)
   await press(page, '开始校验')
   await state('待确认导入').waitFor()
-  await looked(page, `${picture}-preview`)
+  await checkPage(page, `${picture}-preview`)
   await press(page, `确认导入（${rows} 行）`)
   await state('已导入').waitFor()
 }
@@ -93,7 +93,7 @@ async function approveBatch(approver: Page, posts: number): Promise<void> {
   await approver.goto('/console')
   await approver.getByRole('link', { name: /去审批/ }).click()
   await press(approver, '审批通过')
-  await looked(approver, `go-live-approval-${posts}`)
+  await checkPage(approver, `go-live-approval-${posts}`)
   await press(approver, '确认授予')
   await expect.poll(() => approver.getByRole('grid', { name: '授岗名单' }).getByText('已授予').count()).toBe(posts)
 }
@@ -129,7 +129,7 @@ export async function loadCounty(county: County, admin: Page): Promise<void> {
   await admin.getByRole('link', { name: '初始化向导' }).click()
   await admin.getByRole('row', { name: /事项目录.*已完成/ }).waitFor()
   expect(await admin.getByRole('row', { name: /待办理/ }).allInnerTexts()).toEqual([])
-  await looked(admin, 'go-live-checklist')
+  await checkPage(admin, 'go-live-checklist')
   await press(admin, '完成初始化')
   await admin.getByRole('button', { name: '完成初始化' }).waitFor({ state: 'detached' })
 }

@@ -19,7 +19,7 @@ export const phone = '19800000027'
 
 /** Sessions do not last for months, so everybody signs in again. */
 const people = async (stage: Stage): Promise<Admitting> => ({
-  house: stage.house,
+  app: stage.app,
   branch: stage.village,
   committee: stage.township,
   secretary: await stage.named('李阿普', 'BRANCH_SECRETARY'),
@@ -72,7 +72,7 @@ export async function becomeMember(stage: Stage, look: (page: Page, what: string
 
   await passTo(addMonths(began, 1))
   await until(6)
-  const own = await stage.open(await signInAsApplicant(stage.house, name, phone), '/me/admission')
+  const own = await stage.open(await signInAsApplicant(stage.app, name, phone), '/me/admission')
   await own.getByText('培养联系人', { exact: true }).waitFor()
   await look(own, 'own')
   await passTo(addMonths(began, 7))

@@ -7,7 +7,7 @@ import { getOrganisation } from '#contract/directory/organisations'
 import { type Node, sql } from '#platform'
 import { type Electing, letTermRunOut, paperOf, viewOf } from '../../../server/test/election.ts'
 import { Person } from '../../../server/test/person.ts'
-import { looked } from '../testSite.ts'
+import { checkPage } from '../testSite.ts'
 import type { Stage } from './stage.ts'
 
 interface Cast {
@@ -29,7 +29,7 @@ const choose = (page: Page, among: string, name: string) =>
 /** From its top: what has scrolled under the bar is in nobody's way. */
 async function lookAt(page: Page, name: string): Promise<void> {
   await page.evaluate(() => scrollTo(0, 0))
-  await looked(page, name)
+  await checkPage(page, name)
 }
 
 /** The superior finds it on 今天. @returns the page, with the form of this step open */
@@ -143,7 +143,7 @@ export async function electionChapter(stage: Stage, { branch, clerk, superior, m
       select a.id as "accountId", p.id as "postId" from platform.post p join platform.account a on a.id = p.account_id
       where a.subject_id = ${memberId} and p.node_id = ${branch.id} and p.role = 'BRANCH_SECRETARY' and p.until_day is null`),
   )
-  const secretary = await stage.again(new Person(stage.house.app, { ...held, memberId, token: '', deviceId: '' }))
+  const secretary = await stage.again(new Person(stage.app.http, { ...held, memberId, token: '', deviceId: '' }))
   const own = await stage.open(secretary, '/')
   await own.getByText(`您担任${branch.name}的支部书记`).waitFor()
   await own.locator('a[href="/meetings/plan"]').first().click()

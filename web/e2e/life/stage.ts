@@ -9,10 +9,10 @@ import type { Role } from '#contract/roles'
 import { demoId, findNode } from '#modules/directory/organisations'
 import { catchUp, type Context, type Node, setClock, sql, transact } from '#platform'
 import { dayOf } from '#rules'
-import { doWhole } from '../../../server/test/passTime.ts'
+import { runJobToEnd } from '../../../server/test/passTime.ts'
 import { readPdf } from '../../../server/test/pdf.ts'
 import { Person, type SignIn, signInAs } from '../../../server/test/person.ts'
-import { type Faces, type Look, openFaces } from '../testSite.ts'
+import { type TestSite, type Look, createTestSite } from '../testSite.ts'
 
 const papers = fileURLToPath(new URL('../../../test-results/papers', import.meta.url))
 
@@ -28,8 +28,8 @@ interface Cost {
 
 /** Named as the test houses name them, so that the drivers of the server's tests serve here too. */
 export interface Stage {
-  faces: Faces
-  house: Faces['house']
+  faces: TestSite
+  app: TestSite['app']
   /** 隔界村党支部 and 金水河镇党委. */
   village: Node
   township: Node
@@ -75,26 +75,26 @@ function countHands(): void {
   addEventListener('input', note, how)
 }
 
-export const openStage = async ({ cameras = false } = {}): Promise<Stage> => stageOn(await openFaces({ ownClock: true, cameras }))
+export const openStage = async ({ cameras = false } = {}): Promise<Stage> => stageOn(await createTestSite({ ownClock: true, cameras }))
 
-export async function stageOn(faces: Faces): Promise<Stage> {
-  const { house } = faces
-  const inside: Stage['inside'] = (work) => transact(house.jobsPool, work)
+export async function stageOn(site: TestSite): Promise<Stage> {
+  const { app } = site
+  const inside: Stage['inside'] = (work) => transact(app.jobsPool, work)
   const nodeOf = async (id: string) => (await inside((ctx) => findNode(ctx, id))) ?? expect.unreachable(`no organisation ${id}`)
   const pages: Page[] = []
   const costs: Stage['costs'] = {}
   let kept = 0
   return {
-    faces,
-    house,
+    faces: site,
+    app,
     village: await nodeOf(demoId('branch', '隔界村')),
     township: await nodeOf(demoId('committee', '532530102000')),
     nodeOf,
     inside,
     costs,
-    catchUp: () => catchUp(house.jobsPool, house.projections),
-    signIn: (role, node, more) => signInAs(house, { role, node, ...more }),
-    again: (person) => person.elsewhere(house),
+    catchUp: () => catchUp(app.jobsPool, app.projections),
+    signIn: (role, node, more) => signInAs(app, { role, node, ...more }),
+    again: (person) => person.elsewhere(app),
     named: (name, role) =>
       inside(async (ctx) => {
         const held = await ctx.get(sql<{ accountId: string; postId: string; memberId: string | null }>`
@@ -102,14 +102,14 @@ export async function stageOn(faces: Faces): Promise<Stage> {
           where a.name = ${name} and p.role = ${role} and p.from_day <= platform.today() and coalesce(p.until_day, 'infinity') >= platform.today()
           order by p.id limit 1`)
         const deviceId = randomUUID()
-        const token = await house.services.identity.openSession(ctx, held.accountId, deviceId, '测试设备')
-        return new Person(house.app, { ...held, token, deviceId })
+        const token = await app.services.identity.openSession(ctx, held.accountId, deviceId, '测试设备')
+        return new Person(app.http, { ...held, token, deviceId })
       }),
     async open(person, path, look) {
-      const { cookie = '', 'x-device-id': device = '' } = (await person.elsewhere(house)).headers
+      const { cookie = '', 'x-device-id': device = '' } = (await person.elsewhere(app)).headers
       const [name = '', value = ''] = cookie.split('=')
-      const page = await faces.open(path, look, async (context) => {
-        await context.addCookies([{ name, value, url: faces.url }])
+      const page = await site.open(path, look, async (context) => {
+        await context.addCookies([{ name, value, url: site.url }])
         await context.addInitScript(
           (known) => {
             for (const [what, id] of Object.entries(known)) localStorage.setItem(what, localStorage.getItem(what) ?? id)
@@ -123,10 +123,10 @@ export async function stageOn(faces: Faces): Promise<Stage> {
     today: () => dayOf(new Date()),
     async passTo(day, ...jobs) {
       await Promise.all(pages.splice(0).map((page) => page.context().close()))
-      await catchUp(house.jobsPool, house.projections)
+      await catchUp(app.jobsPool, app.projections)
       setClock(new Date(`${day}T09:00:00+08:00`))
-      for (const job of jobs) await doWhole(house, job)
-      await catchUp(house.jobsPool, house.projections)
+      for (const job of jobs) await runJobToEnd(app, job)
+      await catchUp(app.jobsPool, app.projections)
     },
     async task(name, page, work) {
       await page.evaluate(countHands)
@@ -146,7 +146,7 @@ export async function stageOn(faces: Faces): Promise<Stage> {
     },
     async close() {
       try {
-        await faces.close()
+        await site.close()
       } finally {
         setClock(process.env['CLOCK'])
       }

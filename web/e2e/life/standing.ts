@@ -2,7 +2,7 @@
 import { getCasePaper } from '#contract/core/caseDocuments'
 import { getCase, listCases } from '#contract/core/cases'
 import { fill } from '../fill.ts'
-import { inBothThemes, looked } from '../testSite.ts'
+import { checkBothThemes, checkPage } from '../testSite.ts'
 import type { Stage } from './stage.ts'
 
 /** @returns the text of the approval */
@@ -20,19 +20,19 @@ export async function recordDeath(stage: Stage, name: string): Promise<string> {
     await form.locator('button[type=submit]').click()
     await desk.getByText('待党委审批').first().waitFor()
   })
-  await looked(desk, 'life-standing-asked')
+  await checkPage(desk, 'life-standing-asked')
 
   const phone = await stage.open(await stage.named('周丽萍', 'COMMITTEE_ADMIN'), '/')
   await phone.locator('li, article').filter({ hasText: '党籍和状态变动：待党委审批' }).last().getByRole('link').last().click()
   await phone.getByRole('link', { name: '批准', exact: true }).waitFor()
-  await looked(phone, 'life-standing-phone')
+  await checkPage(phone, 'life-standing-phone')
   await phone.getByRole('link', { name: '批准', exact: true }).click()
   await phone.getByRole('button', { name: '提交', exact: true }).click()
   await phone.getByText('已批准').first().waitFor()
 
   await desk.reload()
   await desk.getByRole('table', { name: '变动记录' }).getByText('党籍变动批复').waitFor()
-  await inBothThemes(desk, 'life-standing-record')
+  await checkBothThemes(desk, 'life-standing-record')
   const { items } = await recorder.call(listCases, { params: { organisationId }, query: { view: 'all', procedure: 'standing' } })
   const params = { organisationId, caseId: items[0]?.id ?? '' }
   const entryId = (await recorder.call(getCase, { params })).entries.at(-1)?.id ?? ''

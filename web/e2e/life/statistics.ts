@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { getFullRosterBook } from '#contract/membership/national'
 import { workbook } from '#modules/portal/papers'
-import { agreed } from '../../../server/test/approvals.ts'
+import { withApproval } from '../../../server/test/approvals.ts'
 import { balanceOf, cellsIn } from '../../../server/test/statistics.ts'
 import type { Stage } from './stage.ts'
 
@@ -13,7 +13,7 @@ export async function compareRoster(stage: Stage): Promise<Page> {
   const [secretary, committee] = [await stage.named('李阿普', 'BRANCH_SECRETARY'), await stage.named('周丽萍', 'COMMITTEE_ADMIN')]
   const asked = { params: { organisationId: stage.village.id }, purpose: '与全国系统核对' }
   const [heads = [], first = [], lacking = [], ...rest] = await cellsIn(
-    await agreed(committee, () => secretary.call(getFullRosterBook, asked)),
+    await withApproval(committee, () => secretary.call(getFullRosterBook, asked)),
   )
   const rows = [first.with(5, '硕士'), ...rest, lacking.with(0, '陈远山').with(2, '530000190001010010')]
   const columns = heads.map((head, n) => ({ head, width: 20, value: (row: string[]) => row[n] ?? '' }))

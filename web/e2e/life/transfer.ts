@@ -6,7 +6,7 @@ import { demoId } from '#modules/directory/organisations'
 import type { Node } from '#platform'
 import type { Person } from '../../../server/test/person.ts'
 import { confirmTransfer, paperOf } from '../../../server/test/transfer.ts'
-import { looked } from '../testSite.ts'
+import { checkPage } from '../testSite.ts'
 import type { Stage } from './stage.ts'
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
@@ -56,7 +56,7 @@ export async function moveToAnotherPrefecture(
     await press(desk, '同意转出')
     await desk.getByText('等接收党委接收').first().waitFor()
   })
-  await looked(desk, 'transfer-approved')
+  await checkPage(desk, 'transfer-approved')
   const township = { who: sender, at: stage.township }
   const letter = await stage.keepPaper('组织关系介绍信', await paperOf(township, caseId, 'issue'))
   for (const part of [`${name}同志系中共正式党员`, `${committee.name}：`, '有效期30天', '党费已交至']) expect(letter).toContain(part)
@@ -77,7 +77,7 @@ export async function moveToAnotherPrefecture(
     await press(door, '提交')
     await door.getByRole('heading', { name: '已报到，转接完成' }).waitFor()
   })
-  await looked(door, 'transfer-arrived')
+  await checkPage(door, 'transfer-arrived')
   expect(await own.call(getMyMember)).toMatchObject({ organisationId: branch.id, branchSince: stage.today() })
   expect(await stage.keepPaper('介绍信回执', await paperOf(township, caseId, 'arrive'))).toContain(`到${branch.name}报到`)
   await stage.catchUp()

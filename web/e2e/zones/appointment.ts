@@ -2,8 +2,8 @@
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { addYears } from '#rules'
-import { doWhole } from '../../../server/test/passTime.ts'
-import { inBothThemes } from '../testSite.ts'
+import { runJobToEnd } from '../../../server/test/passTime.ts'
+import { checkBothThemes } from '../testSite.ts'
 import { type Answers, fill } from '../fill.ts'
 import type { Zones } from './stage.ts'
 
@@ -49,7 +49,7 @@ export async function moveAndPublish(zones: Zones): Promise<void> {
     .getByRole('group', { name: '第2人' })
     .getByText(/邓志强.*应当回避/)
     .waitFor()
-  await inBothThemes(desk, 'appointment-simulation')
+  await checkBothThemes(desk, 'appointment-simulation')
   await desk.getByRole('button', { name: '就此动议' }).click()
   const motion = desk.locator('form.member-form')
   await fill(motion, { 任免理由: '局长空缺，该同志熟悉农业农村工作。' })
@@ -66,7 +66,7 @@ export async function moveAndPublish(zones: Zones): Promise<void> {
     { 哪天开的会: today, 应到会成员几人: '11', 已经回避: '0', 同意几票: '9', 不同意几票: '0', 缓议几票: '1' },
     '待公示',
   )
-  await inBothThemes(head, 'appointment-decided')
+  await checkBothThemes(head, 'appointment-decided')
   const [form] = await Promise.all([head.waitForEvent('download'), head.getByRole('button', { name: 'Excel' }).click()])
   expect(form.suggestedFilename()).toBe('干部任免审批表-普永祥.xlsx')
 
@@ -77,11 +77,11 @@ export async function moveAndPublish(zones: Zones): Promise<void> {
 
 /** Once the extranet's answer is in, and five working days have passed since the notice arrived there. @returns the day after the probation */
 export async function takeOffice(zones: Zones): Promise<string> {
-  await doWhole(zones.inner.house, 'cases.keepTime')
+  await runJobToEnd(zones.inner.app, 'cases.keepTime')
   const desk = await find(zones, 'officer', '公示期满')
   await take(desk, '办理任职', { 文号: '金干任〔12〕号', 任职谈话: '罗文英', 选举产生: ['否'] }, '试用期')
   await desk.getByRole('link', { name: '任职通知' }).waitFor()
-  await inBothThemes(desk, 'appointment-in-office')
+  await checkBothThemes(desk, 'appointment-in-office')
   await desk.getByRole('link', { name: '编制职数' }).click()
   await desk.getByRole('row', { name: /农业农村局局长.*普永祥.*配齐/ }).waitFor()
   await desk.context().close()
@@ -90,7 +90,7 @@ export async function takeOffice(zones: Zones): Promise<string> {
 
 /** On the day that `takeOffice` gave, or later. */
 export async function confirm(zones: Zones): Promise<void> {
-  await doWhole(zones.inner.house, 'cases.keepTime')
+  await runJobToEnd(zones.inner.app, 'cases.keepTime')
   const head = await find(zones, 'head', '试用期满')
   await take(head, '胜任，正式任职', { 考核的结论: '一年来履职情况好，胜任现职。' }, '正式任职')
   await head.getByRole('link', { name: '正式任职通知' }).waitFor()

@@ -5,8 +5,8 @@ import { expect } from 'vitest'
 import { getExchange, type Zone } from '#contract/core/exchange'
 import { sql } from '#platform'
 import { carry, enterAll } from '../../../server/test/exchange.ts'
-import { doWhole } from '../../../server/test/passTime.ts'
-import { inBothThemes } from '../testSite.ts'
+import { runJobToEnd } from '../../../server/test/passTime.ts'
+import { checkBothThemes } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 import type { Zones } from './stage.ts'
 
@@ -15,7 +15,7 @@ const atDesk = { size: 'console' } as const
 
 /** Signed in anew, since sessions end when time passes. */
 async function officersOf(stage: Stage) {
-  const [maker, approver] = names[stage.house.services.zone]
+  const [maker, approver] = names[stage.app.services.zone]
   return { maker: await stage.named(maker, 'EXCHANGE_OFFICER'), approver: await stage.named(approver, 'EXCHANGE_OFFICER') }
 }
 
@@ -35,13 +35,13 @@ async function atRest(stage: Stage): Promise<void> {
     return stage.inside((ctx) =>
       ctx.query(sql`
         select t.identifier from graphile_worker._private_jobs j join graphile_worker._private_tasks t on t.id = j.task_id
-        where t.identifier = any(${stage.house.jobs.map(({ name }) => name)}::text[]) and (j.locked_at is not null or j.attempts = 0)`),
+        where t.identifier = any(${stage.app.jobs.map(({ name }) => name)}::text[]) and (j.locked_at is not null or j.attempts = 0)`),
     )
   }
   await expect.poll(busy, { timeout: 180_000 }).toEqual([])
   await stage.catchUp()
   // It runs every minute, and a story has a clock of its own.
-  await doWhole(stage.house, 'exchange.sendRosters')
+  await runJobToEnd(stage.app, 'exchange.sendRosters')
 }
 
 /** In each zone one officer enters the other zone's card, and the second types the fingerprint from the screen over there. */
@@ -59,7 +59,7 @@ export async function pairZones({ outer, inner }: Zones): Promise<void> {
     const page = await here.stage.open(here.approver, '/console', atDesk)
     await fromToday(page, '去核对')
     await page.getByLabel('对方屏幕上的指纹').fill(there.fingerprint)
-    if (here === other) await inBothThemes(page, 'exchange-pairing')
+    if (here === other) await checkBothThemes(page, 'exchange-pairing')
     await page.getByLabel('对方屏幕上的指纹').press('Enter')
     await page.locator('.facts code', { hasText: there.fingerprint }).waitFor()
     await Promise.all([page.context().close(), here.page.context().close()])
@@ -87,7 +87,7 @@ export async function byDisc(zones: Zones, from: Zone): Promise<void> {
       .getByRole('complementary', { name: `第 ${number} 号包` })
       .getByRole('button', { name: '批准带出' })
       .waitFor()
-    if (n === 0) await inBothThemes(approving, `exchange-approving-${from}`)
+    if (n === 0) await checkBothThemes(approving, `exchange-approving-${from}`)
     await button(approving, '批准带出').click()
     await receiving.getByLabel('导入交换包或回执').setInputFiles(await download(approving, row.getByRole('button', { name: /下 ?载/ })))
     await receiving.getByText(`已收齐到第 ${number} 号包`).waitFor()

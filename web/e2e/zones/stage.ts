@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import { inject } from 'vitest'
 import { demoOffice } from '#modules/intranet/cadres'
 import { catchUp, type Node, readConfig } from '#platform'
-import { buildFaces } from '../../../server/build.ts'
-import { serveFaces } from '../../../server/staticPages.ts'
+import { buildPages } from '../../../server/build.ts'
+import { servePages } from '../../../server/staticPages.ts'
 import { modules } from '../../../server/intranet.ts'
 import { openYigongli } from '../../../server/open.ts'
 import { seedDemo } from '../../../server/seed.ts'
@@ -31,17 +31,17 @@ export async function openZones(): Promise<Zones> {
   await onServer(admin, `create database ${name} template ${inject('template')} ${asFiles}`)
   const [url, dataDir] = [databaseUrl(admin, name), await mkdtemp(join(tmpdir(), 'yigongli-inner-'))]
   const config = readConfig({ ZONE: 'intranet', DATA_DIR: dataDir, MEMORY_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' })
-  const [outer, dist, house] = await Promise.all([
+  const [outer, dist, app] = await Promise.all([
     openStage(),
-    buildFaces('intranet'),
+    buildPages('intranet'),
     openYigongli(config, url).then(async (opened) => (await seedDemo(url, opened, modules, () => {}), opened)),
   ])
-  await serveFaces(house.app, dist, 'intranet')
-  await house.startWorker(false)
-  const address = await house.app.listen({ port: 0, host: '127.0.0.1' })
+  await servePages(app.http, dist, 'intranet')
+  await app.startWorker(false)
+  const address = await app.http.listen({ port: 0, host: '127.0.0.1' })
   const inner = await stageOn({
     ...outer.faces,
-    house,
+    app,
     url: address,
     databaseUrl: url,
     open: (path, ...rest) => outer.faces.open(`${address}${path}`, ...rest),
@@ -51,7 +51,7 @@ export async function openZones(): Promise<Zones> {
     inner,
     office: await inner.inside(demoOffice),
     async passTo(day) {
-      await catchUp(house.jobsPool, house.projections)
+      await catchUp(app.jobsPool, app.projections)
       await outer.passTo(day)
       await inner.passTo(day)
     },
@@ -59,7 +59,7 @@ export async function openZones(): Promise<Zones> {
       try {
         await outer.close()
       } finally {
-        await house.close()
+        await app.close()
         await onServer(admin, `drop database if exists ${name} with (force)`)
         await rm(dataDir, { recursive: true, force: true })
       }

@@ -6,7 +6,7 @@ import type { Role } from '#contract/roles'
 import { demoId } from '#modules/directory/organisations'
 import { deskOf } from '../../../server/test/offices.ts'
 import { checkTalent, reviewAll } from '../../../server/test/talent.ts'
-import { looked } from '../testSite.ts'
+import { checkPage } from '../testSite.ts'
 import type { Stage } from '../life/stage.ts'
 import type { Zones } from './stage.ts'
 
@@ -59,7 +59,7 @@ export async function judgeInside({ inner }: Zones): Promise<void> {
   const [first, ...others] = ['苏文澜', '木建华', '刀玉兰']
   const office = await fromToday(inner, '沈立群', 'PERSONNEL_OFFICER', '去请专家')
   for (const reviewer of [first, ...others]) await office.locator('.chip', { hasText: reviewer }).click()
-  await looked(office, 'talent-giving')
+  await checkPage(office, 'talent-giving')
   await office.getByRole('button', { name: '交给专家' }).click()
   await office.getByRole('button', { name: '换专家' }).waitFor()
 
@@ -67,7 +67,7 @@ export async function judgeInside({ inner }: Zones): Promise<void> {
   await reviewer.locator('.beside-record').getByLabel('您的意见').selectOption('FOR')
   await reviewer.getByLabel('理由').fill('方法简单，村里学得会。')
   expect(await reviewer.locator('body').innerText()).not.toMatch(/李阿香|残疾人联合会|木建华/)
-  await looked(reviewer, 'talent-reviewing')
+  await checkPage(reviewer, 'talent-reviewing')
   await reviewer.getByRole('button', { name: '提交意见' }).click()
   await reviewer.getByRole('row').filter({ hasText: '建议入选' }).waitFor()
   for (const other of others)
@@ -75,7 +75,7 @@ export async function judgeInside({ inner }: Zones): Promise<void> {
 
   const head = await fromToday(inner, '高云霞', 'PERSONNEL_HEAD', '去审定')
   await head.locator('.beside-record').getByLabel('评审结果').selectOption('CHOSEN')
-  await looked(head, 'talent-deciding')
+  await checkPage(head, 'talent-deciding')
   await head.getByRole('button', { name: '审定…' }).click()
   await head.locator('.ask button').first().click()
   await head.locator('.beside-record .facts').getByText('评审通过').waitFor()
@@ -90,6 +90,6 @@ export async function tellOutside({ outer }: Zones, phone: Page): Promise<void> 
   await phone.locator(`main a[href*="${pathname}"]`).first().click()
   await phone.locator('.time-line').getByText('评审通过', { exact: true }).waitFor()
   expect(await phone.locator('body').innerText()).not.toMatch(/苏文澜|高云霞|村里学得会/)
-  await looked(phone, 'talent-told')
+  await checkPage(phone, 'talent-told')
   await phone.context().close()
 }

@@ -5,10 +5,10 @@ import type { ReturnsOf } from '#contract/operation'
 import { levels } from '#contract/intranet/personnel'
 import { useFilters } from '../../console/ui/list/filters.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
-import { Mark } from '../../console/ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
 import type { Column } from '../../console/ui/list/Rows.tsx'
 import { newId } from '../../shared/device.ts'
-import { useSay, useT } from '../../shared/i18n.ts'
+import { useLocalize, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { PositionForm, UnitForm } from './forms.tsx'
@@ -20,10 +20,10 @@ const vacantIn = ({ places, holders, abolishedOn }: Row) => (abolishedOn === nul
 
 export function EstablishmentPage() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const organisationId = useSession().post?.organisationId ?? ''
-  const asked = useOperation(getEstablishment, { params: { organisationId } })
-  const { units = [], items: all = [], kin = [] } = asked.data ?? {}
+  const request = useOperation(getEstablishment, { params: { organisationId } })
+  const { units = [], items: all = [], kin = [] } = request.data ?? {}
   const filters = useFilters({
     of: {
       type: 'one of',
@@ -51,7 +51,7 @@ export function EstablishmentPage() {
     <ListPage
       label={t('appointments.establishment')}
       filters={filters}
-      asked={{ ...asked, data: asked.data && { items } }}
+      asked={{ ...request, data: request.data && { items } }}
       empty={t(units.length === 0 ? 'appointments.noUnits' : 'appointments.noPositions')}
       totals={t('appointments.totals', totals)}
       idOf={({ id }) => id}
@@ -66,10 +66,10 @@ export function EstablishmentPage() {
       adds={{ words: t('appointments.addPosition'), newId, disabled: units.length === 0 }}
       columns={columns}
       beside={{
-        position: (id, open) => asked.data && position(id, open),
-        new: (id, open) => asked.data && position(id, open),
+        position: (id, open) => request.data && position(id, open),
+        new: (id, open) => request.data && position(id, open),
         unit: (id, open) =>
-          asked.data && {
+          request.data && {
             title: t('appointments.unit'),
             body: <UnitForm organisationId={organisationId} id={id} unit={units.find((unit) => unit.id === id)} onDone={() => open()} />,
           },
@@ -78,7 +78,7 @@ export function EstablishmentPage() {
     >
       {kin.map((sentence) => (
         <p key={sentence.zh} className="note">
-          {say(sentence)}
+          {localize(sentence)}
         </p>
       ))}
     </ListPage>
@@ -103,12 +103,12 @@ function useColumns(all: readonly Row[]): Column<Row>[] {
       title: t('appointments.standing'),
       cell(row) {
         const count = vacantIn(row)
-        if (row.abolishedOn !== null) return <Mark tone="calm">{t('appointments.abolished')}</Mark>
-        if (count === 0) return <Mark tone="ok">{t('appointments.full')}</Mark>
+        if (row.abolishedOn !== null) return <StatusBadge tone="calm">{t('appointments.abolished')}</StatusBadge>
+        if (count === 0) return <StatusBadge tone="ok">{t('appointments.full')}</StatusBadge>
         return (
-          <Mark tone={count > 0 ? 'wait' : 'bad'}>
+          <StatusBadge tone={count > 0 ? 'wait' : 'bad'}>
             {t(count > 0 ? 'appointments.vacant' : 'appointments.over', { count: Math.abs(count) })}
-          </Mark>
+          </StatusBadge>
         )
       },
     },

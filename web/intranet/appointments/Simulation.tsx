@@ -7,10 +7,10 @@ import type { ReturnsOf } from '#contract/operation'
 import type { Chosen } from '#procedures'
 import { Beginning } from '../../console/core/cases/Beginning.tsx'
 import { EntryField } from '../../console/ui/field/EntryField.tsx'
-import { Field, Refusal } from '../../console/ui/field/Field.tsx'
+import { Field, FormError } from '../../console/ui/field/Field.tsx'
 import { Facts } from '../../console/ui/list/Facts.tsx'
-import { Mark } from '../../console/ui/list/StatusBadge.tsx'
-import { useSay, useT } from '../../shared/i18n.ts'
+import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
+import { useLocalize, useT } from '../../shared/i18n.ts'
 import { useAction } from '../../shared/query.ts'
 
 const code = 'cadre-appointment'
@@ -21,7 +21,7 @@ type Move = { key: number; candidate?: Chosen | undefined; position?: Chosen | u
 
 export function Simulation({ organisationId }: { organisationId: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const [, go] = useLocation()
   const trying = useAction(simulateMoves)
   const [moves, setMoves] = useState<readonly Move[]>([{ key: 0, keeps: false }])
@@ -64,7 +64,7 @@ export function Simulation({ organisationId }: { organisationId: string }) {
             </Checkbox>
             {findings?.map(({ weight, sentence }) => (
               <p key={sentence.zh}>
-                <Mark tone={tones[weight]}>{t(findingWeights.words[weight])}</Mark> {say(sentence)}
+                <StatusBadge tone={tones[weight]}>{t(findingWeights.words[weight])}</StatusBadge> {localize(sentence)}
               </p>
             ))}
             {findings?.every(({ weight }) => weight !== 'BARS') && (
@@ -76,7 +76,7 @@ export function Simulation({ organisationId }: { organisationId: string }) {
           </div>
         )
       })}
-      <Refusal problem={trying.problem} />
+      <FormError problem={trying.problem} />
       <div className="buttons">
         <Button
           type="primary"

@@ -5,11 +5,11 @@ import { abolishPosition, type getEstablishment } from '#contract/intranet/appoi
 import { putPosition, putUnit } from '#contract/intranet/cadres'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { levels, unitKinds } from '#contract/intranet/personnel'
-import type { Carried, Form } from '#procedures'
+import type { CompiledCondition, Form } from '#procedures'
 import { CaseForm } from '../../console/core/cases/CaseForm.tsx'
-import { Field, Refusal } from '../../console/ui/field/Field.tsx'
+import { Field, FormError } from '../../console/ui/field/Field.tsx'
 import { AreaField } from '../../console/party-life/floating/AreaField.tsx'
-import { useMay } from '../../console/ui/permissions.ts'
+import { usePermission } from '../../console/ui/permissions.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useAction } from '../../shared/query.ts'
 
@@ -26,7 +26,7 @@ export function UnitForm({ organisationId, id, unit, onDone }: Props & { unit: E
   const t = useT()
   const saving = useAction(putUnit)
   const [areaCode, setAreaCode] = useState(unit?.areaCode ?? null)
-  const form: Form<Carried> = {
+  const form: Form<CompiledCondition> = {
     name: { words: both(t('appointments.unitName')), type: 'text' },
     kind: { words: both(t('appointments.unitKind')), type: 'one of', options: unitKinds.words },
     level: { words: both(t('appointments.unitLevel')), type: 'one of', options: levels.words },
@@ -69,7 +69,7 @@ export function PositionForm({ organisationId, id, unitId, units, positions, onD
   const position = positions.find((one) => one.id === id)
   const above = positions.filter((one) => one.id !== id && one.abolishedOn === null)
   if (position?.abolishedOn) return <p>{t('appointments.abolishedOn', { day: position.abolishedOn })}</p>
-  const form: Form<Carried> = {
+  const form: Form<CompiledCondition> = {
     ...(position === undefined && {
       unitId: {
         words: both(t('appointments.unit')),
@@ -116,12 +116,12 @@ function Abolishing({ organisationId, id, onDone }: Props) {
   const t = useT()
   const abolishing = useAction(abolishPosition)
   const [isAsked, setAsked] = useState(false)
-  if (!useMay()('decide:personnel', organisationId)) return null
+  if (!usePermission()('decide:personnel', organisationId)) return null
   const abolish = () => void abolishing.run({ params: { organisationId, positionId: id }, body: {} }).then(onDone, () => {})
   return (
     <>
       {isAsked && <p className="note">{t('appointments.abolishMeans')}</p>}
-      <Refusal problem={abolishing.problem} />
+      <FormError problem={abolishing.problem} />
       <p>
         <Button danger loading={abolishing.busy} onClick={isAsked ? abolish : () => setAsked(true)}>
           {t(isAsked ? 'appointments.abolishSure' : 'appointments.abolish')}

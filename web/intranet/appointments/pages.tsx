@@ -6,14 +6,14 @@ import type { ReturnsOf } from '#contract/operation'
 import { Work } from '../../console/core/cases/Work.tsx'
 import { Listing } from '../../console/ui/list/Listing.tsx'
 import { Tools } from '../../console/ui/list/ListPage.tsx'
-import { Mark } from '../../console/ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
 import type { Column } from '../../console/ui/list/Rows.tsx'
 import { useToday } from '../../console/ui/field/today.ts'
-import { Refusal } from '../../console/ui/field/Field.tsx'
+import { FormError } from '../../console/ui/field/Field.tsx'
 import { callForFile } from '../../shared/client.ts'
 import { useFile } from '../../shared/download.ts'
 import { showDay } from '../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { Watermark } from '../rights/Watermark.tsx'
@@ -34,22 +34,22 @@ function ApprovalForm(params: { organisationId: string; caseId: string }) {
           </Button>
         ))}
       </p>
-      <Refusal problem={taking.problem} />
+      <FormError problem={taking.problem} />
     </>
   )
 }
 
 export function Documents() {
   const t = useT()
-  const asked = useOperation(listTravelDocuments, { params: { organisationId: useSession().post?.organisationId ?? '' } })
+  const request = useOperation(listTravelDocuments, { params: { organisationId: useSession().post?.organisationId ?? '' } })
   const columns = useColumns()
   return (
     <div className="page">
-      <Tools asked={asked} note={t('appointments.documentsNote')} />
-      {asked.data && <Watermark text={asked.data.watermark} />}
+      <Tools asked={request} note={t('appointments.documentsNote')} />
+      {request.data && <Watermark text={request.data.watermark} />}
       <Listing
         label={t('appointments.documents')}
-        asked={asked}
+        asked={request}
         empty={t('appointments.noDocuments')}
         idOf={({ id }) => id}
         columns={columns}
@@ -60,25 +60,26 @@ export function Documents() {
 
 function useColumns(): Column<ReturnsOf<typeof listTravelDocuments>['items'][number]>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const today = useToday()
   return [
     { key: 'name', title: t('console.cases.name'), cell: ({ name }) => <b>{name}</b> },
-    { key: 'document', title: t('appointments.document'), cell: ({ document, number }) => `${say(document)} ${number}` },
+    { key: 'document', title: t('appointments.document'), cell: ({ document, number }) => `${localize(document)} ${number}` },
     {
       key: 'until',
       title: t('appointments.validUntil'),
-      cell: ({ until }) => (until === null ? '—' : until < today ? <Mark tone="wait">{t('appointments.expired')}</Mark> : until),
+      cell: ({ until }) =>
+        until === null ? '—' : until < today ? <StatusBadge tone="wait">{t('appointments.expired')}</StatusBadge> : until,
     },
     {
       key: 'where',
       title: t('appointments.where'),
       cell: ({ dueOn }) =>
         dueOn === null ? (
-          <Mark tone="ok">{t('appointments.kept')}</Mark>
+          <StatusBadge tone="ok">{t('appointments.kept')}</StatusBadge>
         ) : (
-          <Mark tone={dueOn < today ? 'late' : 'wait'}>{t('appointments.out', { day: showDay(dueOn, language) })}</Mark>
+          <StatusBadge tone={dueOn < today ? 'late' : 'wait'}>{t('appointments.out', { day: showDay(dueOn, language) })}</StatusBadge>
         ),
     },
   ]

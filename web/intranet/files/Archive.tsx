@@ -4,10 +4,10 @@ import { useState } from 'react'
 import { ages, ageStates, decideAge, getArchive, getArchiveCatalogue, paperClasses, putPortrait } from '#contract/intranet/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import type { Purpose } from '#contract/intranet/personnel'
-import { Refusal } from '../../console/ui/field/Field.tsx'
-import { Answer } from '../../console/ui/QueryBoundary.tsx'
-import { useMay } from '../../console/ui/permissions.ts'
-import { Mark } from '../../console/ui/list/StatusBadge.tsx'
+import { FormError } from '../../console/ui/field/Field.tsx'
+import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
+import { usePermission } from '../../console/ui/permissions.ts'
+import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
 import { Why } from '../../console/ui/list/Why.tsx'
 import { callForFile } from '../../shared/client.ts'
 import { newId } from '../../shared/device.ts'
@@ -20,13 +20,13 @@ import { Scans } from './Scans.tsx'
 
 export function Archive({ file, purpose, facts }: { file: OfFile; purpose: Purpose; facts: readonly Fact[] }) {
   const t = useT()
-  const asked = useOperation(getArchive, { params: file, query: { purpose } })
+  const request = useOperation(getArchive, { params: file, query: { purpose } })
   const catalogue = useFile(() => callForFile(getArchiveCatalogue, { params: file, query: { purpose } }))
   const photo = useAction(putPortrait)
   const [entering, setEntering] = useState<Entering>()
   const [openId, setOpenId] = useState<string>()
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {({ papers, missing, portrait, ages: three, watermark }) => (
         <>
           <section className="dossier-ages" aria-label={t('dossier.ages')}>
@@ -46,7 +46,7 @@ export function Archive({ file, purpose, facts }: { file: OfFile; purpose: Purpo
               </Choose>
             </div>
           </section>
-          <Refusal problem={photo.problem ?? catalogue.problem} />
+          <FormError problem={photo.problem ?? catalogue.problem} />
           <section className="dossier-part" aria-label={t('dossier.catalogue')}>
             <header>
               <h3>{t('dossier.catalogue')}</h3>
@@ -118,7 +118,7 @@ export function Archive({ file, purpose, facts }: { file: OfFile; purpose: Purpo
           </section>
         </>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }
 
@@ -132,7 +132,7 @@ function Age({
   one: ReturnsOf<typeof getArchive>['ages'][number]
 }) {
   const t = useT()
-  const decides = useMay()('decide:personnel', file.organisationId)
+  const decides = usePermission()('decide:personnel', file.organisationId)
   const [rulingId, setRulingId] = useState<string>()
   const { run, busy, problem } = useAction(decideAge)
   const close = () => setRulingId(undefined)
@@ -142,7 +142,7 @@ function Age({
         {t(ages.words[age])} {years ?? '—'}
       </b>
       <div>
-        <Mark tone={tones[state]}>{t(ageStates.words[state])}</Mark>
+        <StatusBadge tone={tones[state]}>{t(ageStates.words[state])}</StatusBadge>
         <p className="quiet">{t(sum)}</p>
         {ruling && <p>{t('dossier.ruled', { name: ruling.byName, on: ruling.on, day: ruling.day, reason: ruling.reason })}</p>}
         {state === 'CONFLICT' && !decides && <p>{t('dossier.headDecides')}</p>}

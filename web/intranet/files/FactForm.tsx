@@ -3,7 +3,7 @@ import { Button, Popconfirm } from 'antd'
 import { useState } from 'react'
 import { listUnits, putFact, strikeFact } from '#contract/intranet/cadres'
 import { type FactKind, factKinds, partOf } from '#contract/intranet/personnel'
-import type { Answers, Carried, Chosen, Form } from '#procedures'
+import type { Answers, CompiledCondition, Chosen, Form } from '#procedures'
 import { EntryField } from '../../console/ui/field/EntryField.tsx'
 import { Field } from '../../console/ui/field/Field.tsx'
 import { useToday } from '../../console/ui/field/today.ts'
@@ -50,7 +50,7 @@ export function FactForm({ file, id, kind, before, onDone }: FactFormProps) {
     setTiedTo(entry?.entryId ?? null)
     setKinName(entry?.name)
   }
-  const form: Form<Carried> = {
+  const form: Form<CompiledCondition> = {
     ...Object.fromEntries(Object.entries(own).filter(([key]) => !(key in known))),
     // An archive reaches further back than the few years that are offered elsewhere.
     ...(own['year'] && { year: { ...own['year'], type: 'text' } }),

@@ -6,9 +6,9 @@ import { getCadre, listUnits } from '#contract/intranet/cadres'
 import { formFormats, getApprovalForm } from '#contract/intranet/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import { type FactKind, factKinds, type Part, partOf, parts, type Purpose, sexes } from '#contract/intranet/personnel'
-import { Refusal } from '../../console/ui/field/Field.tsx'
+import { FormError } from '../../console/ui/field/Field.tsx'
 import { useAddress } from '../../console/ui/address.ts'
-import { Answer } from '../../console/ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
 import { Facts } from '../../console/ui/list/Facts.tsx'
 import { callForFile } from '../../shared/client.ts'
 import { newId } from '../../shared/device.ts'
@@ -28,10 +28,10 @@ export function FileRecord({ file, purpose }: { file: OfFile; purpose: Purpose }
   const t = useT()
   const address = useAddress()
   const view = views.find((each) => each === address.get('view')) ?? 'facts'
-  const asked = useOperation(getCadre, { params: file, query: { purpose } })
+  const request = useOperation(getCadre, { params: file, query: { purpose } })
   const form = useFile((format: (typeof formFormats)[number]) => callForFile(getApprovalForm, { params: file, query: { purpose, format } }))
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(whole) => (
         <>
           <Watermark text={whole.watermark} />
@@ -56,7 +56,7 @@ export function FileRecord({ file, purpose }: { file: OfFile; purpose: Purpose }
               ))}
             </span>
           </div>
-          <Refusal problem={form.problem} />
+          <FormError problem={form.problem} />
           {view === 'facts' ? (
             parts.map((part) => part !== 'ARCHIVE' && <PartOfFile key={part} file={file} whole={whole} part={part} />)
           ) : whole.closed.includes('ARCHIVE') ? (
@@ -66,7 +66,7 @@ export function FileRecord({ file, purpose }: { file: OfFile; purpose: Purpose }
           )}
         </>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }
 

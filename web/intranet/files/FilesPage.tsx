@@ -7,7 +7,7 @@ import { useFilters } from '../../console/ui/list/filters.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
 import { newId } from '../../shared/device.ts'
 import { useT } from '../../shared/i18n.ts'
-import { useOperation, usePages } from '../../shared/query.ts'
+import { useOperation, usePagedOperation } from '../../shared/query.ts'
 import { among } from '../../shared/questions.ts'
 import { useSession } from '../../shared/session.tsx'
 import { usePurpose } from '../rights/rights.tsx'
@@ -35,13 +35,13 @@ function Files({ purpose }: { purpose: Purpose }) {
     unitId: { type: 'one of', label: t('dossier.unit'), none: t('dossier.anyUnit'), ...among(units.map(({ id, name }) => [id, name])) },
     level: { type: 'one of', label: t('dossier.level'), none: t('dossier.anyLevel'), options: levels },
   })
-  const asked = usePages(listCadres, { params: { organisationId }, query: { ...filters.chosen, purpose } })
-  const watermark = asked.data?.pages[0]?.watermark
+  const request = usePagedOperation(listCadres, { params: { organisationId }, query: { ...filters.chosen, purpose } })
+  const watermark = request.data?.pages[0]?.watermark
   return (
     <ListPage
       label={t('dossier.title')}
       filters={filters}
-      asked={asked}
+      asked={request}
       empty={t(filters.narrowed ? 'dossier.nobody' : 'dossier.empty')}
       // An open file brings its own.
       above={watermark !== undefined && filters.address.get('cadre') === undefined && <Watermark text={watermark} />}
@@ -56,7 +56,7 @@ function Files({ purpose }: { purpose: Purpose }) {
       ]}
       beside={{
         cadre: (cadreId) => ({
-          title: asked.data?.items.find(({ id }) => id === cadreId)?.name ?? t('dossier.title'),
+          title: request.data?.items.find(({ id }) => id === cadreId)?.name ?? t('dossier.title'),
           wide: true,
           body: <FileRecord file={{ organisationId, cadreId }} purpose={purpose} />,
         }),

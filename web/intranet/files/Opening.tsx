@@ -7,7 +7,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { factKinds, sexes } from '#contract/intranet/personnel'
 import type { Member } from '#procedures'
 import { CaseForm } from '../../console/core/cases/CaseForm.tsx'
-import { Refusal } from '../../console/ui/field/Field.tsx'
+import { FormError } from '../../console/ui/field/Field.tsx'
 import { useT } from '../../shared/i18n.ts'
 import { useAction } from '../../shared/query.ts'
 import { Choose, type OfFile, periodOf, question, useFactForms } from './parts.tsx'
@@ -83,7 +83,7 @@ export function FromLrmx({ file, onDone }: OpeningProps) {
           {t('dossier.lrmx.choose')}
         </Choose>
       </div>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
       {tried && problem?.code !== 'AGREEMENT_NEEDED' && (
         <>
           <h3>{tried.name}</h3>

@@ -4,7 +4,7 @@ import { ages, type getArchive, paperClasses, putPaper, strikePaper } from '#con
 import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { partOf } from '#contract/intranet/personnel'
 import type { Answers } from '#procedures'
-import { useMay } from '../../console/ui/permissions.ts'
+import { usePermission } from '../../console/ui/permissions.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useAction } from '../../shared/query.ts'
 import { dotted, type Fact, FileForm, named, type OfFile, question, useFactForms } from './parts.tsx'
@@ -27,7 +27,7 @@ const asDay = (typed: unknown) =>
 export function PaperForm({ file, facts, paper, onDone }: { file: OfFile; facts: readonly Fact[]; paper: Entering; onDone: () => void }) {
   const t = useT()
   const { lineOf } = useFactForms(file.organisationId)
-  const decides = useMay()('decide:personnel', file.organisationId)
+  const decides = usePermission()('decide:personnel', file.organisationId)
   const [putting, striking] = [useAction(putPaper), useAction(strikePaper)]
   const params = { ...file, paperId: paper.id }
   const provable = facts.filter(({ kind }) => !['BASIC', 'FAMILY', 'SEALED'].includes(partOf[kind]))

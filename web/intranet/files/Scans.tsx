@@ -4,7 +4,7 @@ import { Button, Pagination, Progress } from 'antd'
 import { useEffect, useRef, useState } from 'react'
 import { getScan, putScan } from '#contract/intranet/dossier'
 import type { Purpose } from '#contract/intranet/personnel'
-import { Answer } from '../../console/ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
 import { call, callForFile, type Problem } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'
 import type { Paper } from './PaperForm.tsx'
@@ -111,7 +111,9 @@ export function Scans({ file, paper, purpose, watermark }: { file: OfFile; paper
       {paper.scanned === 0 ? (
         <p className="quiet">{t('dossier.scan.how')}</p>
       ) : (
-        <Answer asked={picture}>{(src) => <img src={src} alt={t('dossier.scan.page', { name: paper.title, page })} />}</Answer>
+        <QueryBoundary asked={picture}>
+          {(src) => <img src={src} alt={t('dossier.scan.page', { name: paper.title, page })} />}
+        </QueryBoundary>
       )}
     </div>
   )

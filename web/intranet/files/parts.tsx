@@ -3,18 +3,22 @@ import { type ComponentProps, type ReactNode, useEffect, useRef, useState } from
 import { getFactForms, type getCadre } from '#contract/intranet/cadres'
 import type { ReturnsOf } from '#contract/operation'
 import type { FactKind } from '#contract/intranet/personnel'
-import type { Carried, Field, Form } from '#procedures'
+import type { CompiledCondition, Field, Form } from '#procedures'
 import { CaseForm } from '../../console/core/cases/CaseForm.tsx'
 import { answersInWords } from '../../shared/core/cases/said.ts'
 import { Problem } from '../../shared/client.ts'
-import { useSay, wordsOf } from '../../shared/i18n.ts'
+import { useLocalize, wordsOf } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 
 export type OfFile = { organisationId: string; cadreId: string }
 export type Fact = ReturnsOf<typeof getCadre>['facts'][number]
 
 /** A question of a page's own, for the renderer of forms. @param key of its words */
-export const question = (key: string, type: Field<Carried>['type'], more: Partial<Field<Carried>> = {}): Field<Carried> => ({
+export const question = (
+  key: string,
+  type: Field<CompiledCondition>['type'],
+  more: Partial<Field<CompiledCondition>> = {},
+): Field<CompiledCondition> => ({
   words: wordsOf(key),
   type,
   ...more,
@@ -46,10 +50,10 @@ export const named = (all: readonly (readonly [id: string, name: string])[]) =>
 
 /** The form of each kind of fact, and a fact's answers in words. */
 export function useFactForms(organisationId: string) {
-  const say = useSay()
+  const localize = useLocalize()
   const { data } = useOperation(getFactForms, { params: { organisationId } }, { staleTime: Infinity })
-  const formOf = (kind: FactKind) => (data?.[kind] ?? {}) as unknown as Form<Carried>
-  const answersOf = ({ kind, answers }: Pick<Fact, 'kind' | 'answers'>) => answersInWords(formOf(kind), answers, say)
+  const formOf = (kind: FactKind) => (data?.[kind] ?? {}) as unknown as Form<CompiledCondition>
+  const answersOf = ({ kind, answers }: Pick<Fact, 'kind' | 'answers'>) => answersInWords(formOf(kind), answers, localize)
   const lineOf = (fact: Pick<Fact, 'kind' | 'answers'>) =>
     answersOf(fact)
       .map(([, answer]) => answer)

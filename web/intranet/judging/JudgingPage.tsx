@@ -6,15 +6,15 @@ import type { ReturnsOf } from '#contract/operation'
 import { useDraft } from '../../console/ui/field/draft.ts'
 import { Form } from '../../console/ui/field/Form.tsx'
 import { SomeOf } from '../../console/ui/field/SomeOf.tsx'
-import { Answer } from '../../console/ui/QueryBoundary.tsx'
-import { useMay } from '../../console/ui/permissions.ts'
+import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
+import { usePermission } from '../../console/ui/permissions.ts'
 import { Facts } from '../../console/ui/list/Facts.tsx'
 import { useFilters } from '../../console/ui/list/filters.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
-import { Mark } from '../../console/ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
 import type { Column } from '../../console/ui/list/Rows.tsx'
-import { useSay, useT } from '../../shared/i18n.ts'
-import { useAction, useOperation, usePages } from '../../shared/query.ts'
+import { useLocalize, useT } from '../../shared/i18n.ts'
+import { useAction, useOperation, usePagedOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 
 const tones = { ARRIVED: 'accent', REVIEWED: 'wait', TO_DECIDE: 'accent', CHOSEN: 'ok', NOT_CHOSEN: 'calm', WITHDRAWN: 'calm' } as const
@@ -42,12 +42,15 @@ export function JudgingPage() {
       nameOf: (each) => t(`judging.show.${each}`),
     },
   })
-  const asked = usePages(listJudged, { params: { organisationId }, query: { which: filters.chosen.which === 'ended' ? 'ended' : 'open' } })
+  const request = usePagedOperation(listJudged, {
+    params: { organisationId },
+    query: { which: filters.chosen.which === 'ended' ? 'ended' : 'open' },
+  })
   return (
     <ListPage
       label={t('judging.page')}
       filters={filters}
-      asked={asked}
+      asked={request}
       empty={t('judging.empty')}
       idOf={({ id }) => id}
       columns={columns}
@@ -64,12 +67,12 @@ export function JudgingPage() {
 
 function Judged({ params }: { params: Params }) {
   const t = useT()
-  const say = useSay()
-  const isHead = useMay()('decide:personnel', params.organisationId)
-  const asked = useOperation(getJudged, { params })
+  const localize = useLocalize()
+  const isHead = usePermission()('decide:personnel', params.organisationId)
+  const request = useOperation(getJudged, { params })
   const [changing, setChanging] = useState(false)
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(judged) => {
         const { state, line, track, unit, signers, recommendation, text, reviewers } = judged
         const seated = reviewers.filter((reviewer) => reviewer.seated)
@@ -80,7 +83,7 @@ function Judged({ params }: { params: Params }) {
               facts={[
                 [t('judging.state'), t(judgingStates.words[state])],
                 [t('judging.applicant'), line],
-                [t('judging.track'), say(track)],
+                [t('judging.track'), localize(track)],
                 [t('judging.recommended'), [unit, recommendation].filter(Boolean).join('：')],
                 signers !== '' && [t('judging.signers'), signers],
                 state !== 'WITHDRAWN' && [t('judging.papers'), t('judging.papersOutside')],
@@ -108,17 +111,17 @@ function Judged({ params }: { params: Params }) {
           </>
         )
       }}
-    </Answer>
+    </QueryBoundary>
   )
 }
 
 function Give({ params, judged: { id, text, isFixed, least, reviewers }, onDone }: PartProps & { onDone: () => void }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const giving = useAction(putReviewers)
   const unanswered = reviewers.filter(({ answered }) => !answered)
   const free = unanswered.filter(({ conflict }) => conflict === null)
-  const barred = unanswered.flatMap(({ name, conflict }) => (conflict === null ? [] : [`${name} ${say(conflict)}`]))
+  const barred = unanswered.flatMap(({ name, conflict }) => (conflict === null ? [] : [`${name} ${localize(conflict)}`]))
   const draft = useDraft(`blinded.${id}`, { text, reviewers: free.filter(({ seated }) => seated).map(({ accountId }) => accountId) })
   return (
     <Form
@@ -174,11 +177,15 @@ function Decide({ params, judged: { id, name } }: PartProps) {
 
 function useColumns(): Column<ReturnsOf<typeof listJudged>['items'][number]>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   return [
     { key: 'name', title: t('judging.applicant'), cell: ({ name }) => <b>{name || '—'}</b> },
-    { key: 'track', title: t('judging.track'), cell: ({ track }) => say(track) },
-    { key: 'state', title: t('judging.state'), cell: ({ state }) => <Mark tone={tones[state]}>{t(judgingStates.words[state])}</Mark> },
+    { key: 'track', title: t('judging.track'), cell: ({ track }) => localize(track) },
+    {
+      key: 'state',
+      title: t('judging.state'),
+      cell: ({ state }) => <StatusBadge tone={tones[state]}>{t(judgingStates.words[state])}</StatusBadge>,
+    },
     { key: 'due', title: t('judging.due'), cell: ({ dueOn }) => dueOn, spare: true },
     { key: 'number', title: t('judging.number'), cell: ({ number }) => number, spare: true },
   ]

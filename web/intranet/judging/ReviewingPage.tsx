@@ -6,9 +6,9 @@ import { useDraft } from '../../console/ui/field/draft.ts'
 import { Form } from '../../console/ui/field/Form.tsx'
 import { Facts } from '../../console/ui/list/Facts.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
-import { Mark } from '../../console/ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
 import type { Column } from '../../console/ui/list/Rows.tsx'
-import { useSay, useT } from '../../shared/i18n.ts'
+import { useLocalize, useT } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 
@@ -21,16 +21,16 @@ interface PartProps {
 
 export function ReviewingPage() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const columns = useColumns()
   const organisationId = useSession().post?.organisationId ?? ''
-  const asked = useOperation(listMyReviews, { params: { organisationId } })
-  const { items = [], declared } = asked.data ?? {}
+  const request = useOperation(listMyReviews, { params: { organisationId } })
+  const { items = [], declared } = request.data ?? {}
   return (
     <ListPage
       label={t('judging.mine')}
       note={t('judging.alone')}
-      asked={asked}
+      asked={request}
       empty={t(declared === null ? 'judging.declareFirst' : 'judging.nothing')}
       idOf={({ id }) => id}
       renderActs={(open) => <Button onClick={() => open('ties', 'mine')}>{t('judging.declare')}</Button>}
@@ -41,7 +41,11 @@ export function ReviewingPage() {
           const next = items.find((each) => each.id !== id && each.verdict === null)
           const onDone = () => open(next && 'review', next?.id)
           return (
-            seat && { title: say(seat.track), wide: true, body: <Review organisationId={organisationId} seat={seat} onDone={onDone} /> }
+            seat && {
+              title: localize(seat.track),
+              wide: true,
+              body: <Review organisationId={organisationId} seat={seat} onDone={onDone} />,
+            }
           )
         },
         ties: (_mine, open) =>
@@ -119,15 +123,17 @@ function Declare({ organisationId, declared, onDone }: PartProps & Pick<Mine, 'd
 
 function useColumns(): Column<Mine['items'][number]>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   return [
     { key: 'text', title: t('judging.work'), cell: ({ text }) => <b>{text.length > 14 ? `${text.slice(0, 14)}…` : text}</b> },
-    { key: 'track', title: t('judging.track'), cell: ({ track }) => say(track), spare: true },
+    { key: 'track', title: t('judging.track'), cell: ({ track }) => localize(track), spare: true },
     {
       key: 'verdict',
       title: t('judging.verdict'),
       cell: ({ verdict }) => (
-        <Mark tone={verdict === null ? 'accent' : 'ok'}>{t(verdict === null ? 'judging.waited' : reviewerVerdicts.words[verdict])}</Mark>
+        <StatusBadge tone={verdict === null ? 'accent' : 'ok'}>
+          {t(verdict === null ? 'judging.waited' : reviewerVerdicts.words[verdict])}
+        </StatusBadge>
       ),
     },
     { key: 'due', title: t('judging.due'), cell: ({ dueOn }) => dueOn, spare: true },

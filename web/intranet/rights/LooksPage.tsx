@@ -3,17 +3,17 @@ import { Button } from 'antd'
 import { endOpening, listFileLooks, listOpenings } from '#contract/intranet/cadres'
 import type { ReturnsOf } from '#contract/operation'
 import { openingKinds, parts, purposes } from '#contract/intranet/personnel'
-import { Refusal } from '../../console/ui/field/Field.tsx'
+import { FormError } from '../../console/ui/field/Field.tsx'
 import { useAddress } from '../../console/ui/address.ts'
 import { Links } from '../../console/ui/Links.tsx'
 import { useFilters } from '../../console/ui/list/filters.tsx'
 import { Listing } from '../../console/ui/list/Listing.tsx'
 import { Tools } from '../../console/ui/list/ListPage.tsx'
-import { Mark } from '../../console/ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
 import type { Column } from '../../console/ui/list/Rows.tsx'
 import { showMoment } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
-import { useAction, usePages } from '../../shared/query.ts'
+import { useAction, usePagedOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 
 const views = ['looks', 'exports', 'openings'] as const
@@ -40,26 +40,26 @@ function Looks({ organisationId, view }: { organisationId: string; view: 'looks'
   const t = useT()
   const filters = useFilters({ q: { type: 'text', label: t('rights.find') } })
   const query = { ...filters.chosen, ...(view === 'exports' ? { exports: 'yes' as const } : {}), limit: 100 }
-  const asked = usePages(listFileLooks, { params: { organisationId }, query })
+  const request = usePagedOperation(listFileLooks, { params: { organisationId }, query })
   const columns = useLookColumns()
   return (
     <>
-      <Tools asked={asked} filters={filters} />
-      <Listing label={t(`rights.view.${view}`)} asked={asked} empty={t('rights.none')} idOf={(row) => row.id} columns={columns} />
+      <Tools asked={request} filters={filters} />
+      <Listing label={t(`rights.view.${view}`)} asked={request} empty={t('rights.none')} idOf={(row) => row.id} columns={columns} />
     </>
   )
 }
 
 function Openings({ organisationId }: { organisationId: string }) {
   const t = useT()
-  const asked = usePages(listOpenings, { params: { organisationId }, query: { limit: 100 } })
+  const request = usePagedOperation(listOpenings, { params: { organisationId }, query: { limit: 100 } })
   const ending = useAction(endOpening)
   const columns = useOpeningColumns((openingId) => void ending.run({ params: { organisationId, openingId }, body: {} }).catch(() => {}))
   return (
     <>
-      <Tools asked={asked} />
-      <Refusal problem={ending.problem} />
-      <Listing label={t('rights.view.openings')} asked={asked} empty={t('rights.none')} idOf={(row) => row.id} columns={columns} />
+      <Tools asked={request} />
+      <FormError problem={ending.problem} />
+      <Listing label={t('rights.view.openings')} asked={request} empty={t('rights.none')} idOf={(row) => row.id} columns={columns} />
     </>
   )
 }
@@ -79,11 +79,11 @@ function useLookColumns(): Column<ReturnsOf<typeof listFileLooks>['items'][numbe
         row.paper === null ? (
           <>
             {/* First, for the end of a long line is cut off. */}
-            {row.parts.includes('SEALED') && <Mark tone="late">{t(parts.words.SEALED)}</Mark>}{' '}
+            {row.parts.includes('SEALED') && <StatusBadge tone="late">{t(parts.words.SEALED)}</StatusBadge>}{' '}
             {row.parts.flatMap((part) => (part === 'SEALED' ? [] : t(parts.words[part]))).join(' · ')}
           </>
         ) : (
-          <Mark tone="accent">{row.paper}</Mark>
+          <StatusBadge tone="accent">{row.paper}</StatusBadge>
         ),
     },
     { key: 'mark', title: t('rights.mark'), cell: (row) => <code>{row.mark}</code>, spare: true },
@@ -101,7 +101,7 @@ function useOpeningColumns(end: (id: string) => void): Column<ReturnsOf<typeof l
     {
       key: 'kind',
       title: t('rights.how'),
-      cell: (row) => <Mark tone={row.kind === 'AGREED' ? 'calm' : 'late'}>{t(openingKinds.words[row.kind])}</Mark>,
+      cell: (row) => <StatusBadge tone={row.kind === 'AGREED' ? 'calm' : 'late'}>{t(openingKinds.words[row.kind])}</StatusBadge>,
     },
     { key: 'reason', title: t('rights.reason'), cell: (row) => row.reason },
     { key: 'until', title: t('rights.until'), cell: (row) => showMoment(row.until, language), spare: true },

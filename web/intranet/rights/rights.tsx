@@ -4,7 +4,7 @@ import { Button, Input } from 'antd'
 import { type ReactNode, useState } from 'react'
 import { endOpening, openSealed } from '#contract/intranet/cadres'
 import { type Part, parts, type Purpose, purposes } from '#contract/intranet/personnel'
-import { Refusal } from '../../console/ui/field/Field.tsx'
+import { FormError } from '../../console/ui/field/Field.tsx'
 import { useAddress } from '../../console/ui/address.ts'
 import { showMoment } from '../../shared/dates.ts'
 import { newId } from '../../shared/device.ts'
@@ -70,7 +70,7 @@ export function Closed({ part, file }: { part: Part; file: OfFile }) {
           </Button>
         </div>
       )}
-      <Refusal problem={opening.problem} />
+      <FormError problem={opening.problem} />
     </div>
   )
 }

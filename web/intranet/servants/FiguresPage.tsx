@@ -2,9 +2,9 @@
 import { Button } from 'antd'
 import { getServantFigures, getServantFiguresBook } from '#contract/intranet/servants'
 import { DayField } from '../../console/ui/field/DayField.tsx'
-import { Refusal } from '../../console/ui/field/Field.tsx'
+import { FormError } from '../../console/ui/field/Field.tsx'
 import { useToday } from '../../console/ui/field/today.ts'
-import { Answer } from '../../console/ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
 import { useFilters } from '../../console/ui/list/filters.tsx'
 import { callForFile } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'
@@ -20,7 +20,7 @@ export function FiguresPage() {
   const { organisationId } = useOffice()
   const { chosen, address } = useFilters({ on: { type: 'day', label: t('servants.asOf') } })
   const input = { params: { organisationId }, query: { on: chosen.on ?? today } }
-  const asked = useOperation(getServantFigures, input, { keep: true })
+  const request = useOperation(getServantFigures, input, { keep: true })
   const book = useFile(() => callForFile(getServantFiguresBook, input))
   return (
     <div className="page">
@@ -33,8 +33,8 @@ export function FiguresPage() {
           </Button>
         </span>
       </div>
-      <Refusal problem={book.problem} />
-      <Answer asked={asked}>
+      <FormError problem={book.problem} />
+      <QueryBoundary asked={request}>
         {({ tables }) => (
           <div className="headcount">
             {tables.map(({ words, rows }) => (
@@ -65,7 +65,7 @@ export function FiguresPage() {
             ))}
           </div>
         )}
-      </Answer>
+      </QueryBoundary>
     </div>
   )
 }

@@ -6,12 +6,12 @@ import { getRegistrationPaper, listServants } from '#contract/intranet/servants'
 import { addYears } from '#rules'
 import { Beginning } from '../../console/core/cases/Beginning.tsx'
 import { CaseRecord } from '../../console/core/cases/CaseRecord.tsx'
-import { Refusal } from '../../console/ui/field/Field.tsx'
+import { FormError } from '../../console/ui/field/Field.tsx'
 import { useToday } from '../../console/ui/field/today.ts'
 import { Facts } from '../../console/ui/list/Facts.tsx'
 import { useFilters } from '../../console/ui/list/filters.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
-import { Mark, type Tone } from '../../console/ui/list/StatusBadge.tsx'
+import { StatusBadge, type Tone } from '../../console/ui/list/StatusBadge.tsx'
 import type { Column } from '../../console/ui/list/Rows.tsx'
 import { callForFile } from '../../shared/client.ts'
 import { showDay } from '../../shared/dates.ts'
@@ -49,14 +49,14 @@ export function ServantsPage() {
   })
   const columns = useColumns()
   const { unit, view } = filters.chosen
-  const asked = useOperation(listServants, { params: { organisationId }, query: { unitId: unit } })
-  const { data } = asked
+  const request = useOperation(listServants, { params: { organisationId }, query: { unitId: unit } })
+  const { data } = request
   const items = data?.items.filter((servant) => views[view](servant, today)) ?? []
   return (
     <ListPage
       label={t('servants.title')}
       filters={filters}
-      asked={{ ...asked, data: data && { items } }}
+      asked={{ ...request, data: data && { items } }}
       totals={data && t('servants.count', { count: items.length })}
       empty={t('servants.none')}
       adds={{ words: t('servants.register') }}
@@ -136,7 +136,7 @@ function Standing({ servant }: { servant: Servant }) {
   const language = useLanguage()
   const [is, tone, day] = standingOf(servant, useToday())
   const { grade } = servant.next
-  return <Mark tone={tone}>{t(`servants.is.${is}`, { day: day && showDay(day, language), grade: grade && t(grade) })}</Mark>
+  return <StatusBadge tone={tone}>{t(`servants.is.${is}`, { day: day && showDay(day, language), grade: grade && t(grade) })}</StatusBadge>
 }
 
 function One({ servant, onCase }: { servant: Servant; onCase: (caseId: string | undefined) => void }) {
@@ -200,7 +200,7 @@ function One({ servant, onCase }: { servant: Servant; onCase: (caseId: string | 
           </Button>
         )}
       </div>
-      <Refusal problem={paper.problem} />
+      <FormError problem={paper.problem} />
     </div>
   )
 }

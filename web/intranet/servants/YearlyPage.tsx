@@ -8,11 +8,11 @@ import { addMonths } from '#rules'
 import { CaseRecord } from '../../console/core/cases/CaseRecord.tsx'
 import { Choice } from '../../console/ui/field/Choice.tsx'
 import { useDraft } from '../../console/ui/field/draft.ts'
-import { Field, Refusal } from '../../console/ui/field/Field.tsx'
+import { Field, FormError } from '../../console/ui/field/Field.tsx'
 import { useToday } from '../../console/ui/field/today.ts'
-import { Answer } from '../../console/ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
 import { FilterFields, useFilters } from '../../console/ui/list/filters.tsx'
-import { Mark } from '../../console/ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
 import { newId } from '../../shared/device.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
@@ -33,14 +33,14 @@ export function YearlyPage() {
     year: { type: 'one of', label: t('servants.year'), usual: String(last), options: years, nameOf: String },
   })
   const { unit: unitId, year } = filters.chosen
-  const asked = useOperation(getYearlySheet, { params: { organisationId, unitId, year: Number(year) } }, { enabled: unitId !== '' })
-  if (unitId === '') return <Answer asked={office}>{() => <Empty text={t('servants.noUnits')} />}</Answer>
+  const request = useOperation(getYearlySheet, { params: { organisationId, unitId, year: Number(year) } }, { enabled: unitId !== '' })
+  if (unitId === '') return <QueryBoundary asked={office}>{() => <Empty text={t('servants.noUnits')} />}</QueryBoundary>
   return (
     <div className="page">
       <div className="toolbar">
         <FilterFields {...filters} />
       </div>
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {(sheet) => (
           <div className="stack yearly">
             <Watermark text={sheet.watermark} />
@@ -53,7 +53,7 @@ export function YearlyPage() {
             )}
           </div>
         )}
-      </Answer>
+      </QueryBoundary>
     </div>
   )
 }
@@ -79,7 +79,7 @@ function Sheet({ sheet, unitId, year }: { sheet: ReturnsOf<typeof getYearlySheet
   return (
     <>
       <p className="buttons" role="status">
-        <Mark tone={count > most ? 'late' : 'ok'}>{t('servants.excellent', { count, most })}</Mark>{' '}
+        <StatusBadge tone={count > most ? 'late' : 'ok'}>{t('servants.excellent', { count, most })}</StatusBadge>{' '}
         <span className="quiet">{t(sentence)}</span>
       </p>
       <div className="card">
@@ -123,7 +123,7 @@ function Sheet({ sheet, unitId, year }: { sheet: ReturnsOf<typeof getYearlySheet
               <Input maxLength={60} value={approval} onChange={({ target }) => draft.change({ approval: target.value })} />
             </Field>
           )}
-          <Refusal problem={sending.problem} />
+          <FormError problem={sending.problem} />
           <div className="buttons">
             <Button type="primary" loading={sending.busy} onClick={send}>
               {t('servants.send')}

@@ -6,8 +6,8 @@ import './servants.css'
 /** The office in whose post one acts, and its units as a choice. */
 export function useOffice() {
   const organisationId = useSession().post?.organisationId ?? ''
-  const asked = useOperation(listUnits, { params: { organisationId } })
-  const units = asked.data?.units ?? []
+  const request = useOperation(listUnits, { params: { organisationId } })
+  const units = request.data?.units ?? []
   const nameOf = (unitId: string | null) => units.find(({ id }) => id === unitId)?.name ?? '—'
-  return { organisationId, asked, units: { options: units.map(({ id }) => id), nameOf } }
+  return { organisationId, asked: request, units: { options: units.map(({ id }) => id), nameOf } }
 }

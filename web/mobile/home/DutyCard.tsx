@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { Link } from 'wouter'
 import { dutyStates } from '#contract/party-life/duties'
 import { type Duty, isElection, isReview, wayOf } from '../../shared/party-life/duties/duties.ts'
-import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { type GatheringRow, pathOf } from '../party-life/meetings/meeting/gathering.ts'
 import { showShortDay, today } from '../ui/days.ts'
 import { Why } from '../ui/Why.tsx'
@@ -12,13 +12,13 @@ import { dutyWords } from './dutyWords.ts'
 /** @param gatherings those of the branch around now */
 export function DutyCard({ duty, gatherings }: { duty: Duty; gatherings: readonly GatheringRow[] }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const [asking, setAsking] = useState(false)
   const missed = duty.state === 'MISSED'
   const inReview = isReview(duty)
   const way = wayOf(duty, gatherings, today())
-  const { title, by, how } = dutyWords(duty, way, { t, say, language })
+  const { title, by, how } = dutyWords(duty, way, { t, say: localize, language })
   return (
     <article className="card duty-card">
       <h3>{title}</h3>

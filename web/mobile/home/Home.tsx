@@ -10,8 +10,8 @@ import { isOver } from '#rules'
 import { mayBegin } from '../../shared/party-life/meetings/begin.ts'
 import { dayOf, showMoment, showTime } from '../../shared/dates.ts'
 import { type Duty, urgent, wayOf } from '../../shared/party-life/duties/duties.ts'
-import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
-import { useElder } from '../../shared/appearance.ts'
+import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
+import { useLargeText } from '../../shared/appearance.ts'
 import { useSync } from '../../shared/offline/useSync.ts'
 import { useOperation } from '../../shared/query.ts'
 import { isChosen, type Post, useSession } from '../../shared/session.tsx'
@@ -145,7 +145,7 @@ function useSpoken(): (of: {
   gatherings: readonly GatheringRow[]
 }) => string {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const aloud = ({ row, act }: Row) =>
     [act === undefined ? '' : t(`mobile.act.${act.name}`), row.title, showMoment(row.plannedStart, language), row.place]
@@ -153,7 +153,7 @@ function useSpoken(): (of: {
       .join(t('mobile.home.pause'))
   return ({ pressing, turns, duties, coming, gatherings }) => {
     const owed = duties.map((duty) => {
-      const { title, by, how } = dutyWords(duty, wayOf(duty, gatherings, today()), { t, say, language })
+      const { title, by, how } = dutyWords(duty, wayOf(duty, gatherings, today()), { t, say: localize, language })
       return [title, by, how].join(t('mobile.home.pause'))
     })
     const asked = turns.map(({ title, note }) => [title, note].join(t('mobile.home.pause')))
@@ -171,7 +171,7 @@ function useSpoken(): (of: {
 /** What I owe and am owed: first what is to be done now, then what comes. */
 function Tasks() {
   const t = useT()
-  const elder = useElder()
+  const elder = useLargeText()
   const { me, post } = useSession()
   const office = may(post, 'write:gathering')
   const organisationId = post?.organisationId ?? ''

@@ -3,7 +3,7 @@ import { getMyAdmission } from '#contract/membership/admission'
 import { listMyCases } from '#contract/core/cases'
 import { listProcedures } from '#contract/core/procedures'
 import { showDay } from '../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { dayIn } from '../ui/days.ts'
 import { Rows } from '../ui/Rows.tsx'
@@ -12,7 +12,7 @@ const mostShown = 4
 
 export function Resident() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const open = useOperation(listMyCases, {}).data?.items.slice(0, mostShown) ?? []
   // Whoever wants to join signs in as a resident until they are admitted.
@@ -23,15 +23,15 @@ export function Resident() {
       .slice(0, mostShown) ?? []
   return (
     <>
-      {way && <Rows rows={[{ href: '/me/admission', name: t('mobile.admission.mine'), note: say(way.stateWords) }]} />}
+      {way && <Rows rows={[{ href: '/me/admission', name: t('mobile.admission.mine'), note: localize(way.stateWords) }]} />}
       <Rows
         label={t('mobile.services.mine')}
         rows={open.map(({ id, words, name, stateWords, said }) => {
           const day = dayIn(said)
           return {
             href: `/cases/${id}`,
-            name: say(words),
-            note: [name, day && showDay(day, language), say(stateWords)].filter(Boolean).join(' · '),
+            name: localize(words),
+            note: [name, day && showDay(day, language), localize(stateWords)].filter(Boolean).join(' · '),
           }
         })}
       />
@@ -39,7 +39,7 @@ export function Resident() {
         <h2 id="offered">{t('mobile.services.all')}</h2>
         <Rows
           rows={[
-            ...procedures.map(({ code, words, about }) => ({ href: `/services/${code}`, name: say(words), note: say(about) })),
+            ...procedures.map(({ code, words, about }) => ({ href: `/services/${code}`, name: localize(words), note: localize(about) })),
             { href: '/services', name: t('mobile.services.search') },
           ]}
         />

@@ -1,13 +1,13 @@
 /** What a duty says on the home page, for the eye and for the ear. */
 import { dutyName } from '../../shared/party-life/duties/ruleName.ts'
 import { type Duty, isReview, type wayOf } from '../../shared/party-life/duties/duties.ts'
-import type { Language, useSay, useT } from '../../shared/i18n.ts'
+import type { Language, useLocalize, useT } from '../../shared/i18n.ts'
 import { showShortDay } from '../ui/days.ts'
 import { periodName } from '../../shared/period.ts'
 
 interface Speech {
   t: ReturnType<typeof useT>
-  say: ReturnType<typeof useSay>
+  say: ReturnType<typeof useLocalize>
   language: Language
 }
 

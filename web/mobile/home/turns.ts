@@ -1,5 +1,5 @@
 /** What waits for me, on my own phone: it alone knows that I voted on paper, and what I did on it that came back. */
-import { useSay, useT } from '../../shared/i18n.ts'
+import { useLocalize, useT } from '../../shared/i18n.ts'
 import { useSync } from '../../shared/offline/useSync.ts'
 import { holdPlace } from '../../shared/focus.ts'
 import { type Turn, useTurns } from '../../shared/tasks.ts'
@@ -30,13 +30,13 @@ export function useMyTurns(): MyTurn[] {
 
 /** What was done here and refused by the platform: named by what it was, with the way to its form. */
 function useCameBack(): MyTurn[] {
-  const say = useSay()
+  const localize = useLocalize()
   const t = useT()
   const refused = useSync().told.filter(({ receipt }) => receipt.outcome === 'REFUSED')
   return refused.map(({ act, receipt: { problem } }) => ({
     key: act.id,
     title: t('mobile.sync.notDone', { what: aboutAct(act, t) }),
-    note: problem === null ? '' : (problem.fields[0]?.message ?? say(problem.title)),
+    note: problem === null ? '' : (problem.fields[0]?.message ?? localize(problem.title)),
     act: t(holdsWords(act) ? 'mobile.sync.again' : 'mobile.duty.look'),
     href: pageOf(act),
     votes: false,

@@ -4,8 +4,8 @@ import type { Problem } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'
 import { type Answers, pathsOf, type Questions } from '../../shared/questions.ts'
 import { Fields } from './Fields.tsx'
-import { Sheet } from './Sheet.tsx'
-import { Wrong } from './Wrong.tsx'
+import { BottomSheet } from './Sheet.tsx'
+import { ErrorMessage } from './Wrong.tsx'
 
 interface FormSheetProps<Value> {
   title: string
@@ -31,18 +31,18 @@ export function FormSheet<Value extends object>(props: FormSheetProps<Value>) {
   // What waits for another person has not been refused.
   if (problem?.code === 'AGREEMENT_NEEDED') {
     return (
-      <Sheet title={title} onClose={onClose}>
+      <BottomSheet title={title} onClose={onClose}>
         <p className="lead" role="status">
           {problem.message}
         </p>
         <button type="button" className="button wide" onClick={onClose}>
           {t('mobile.close')}
         </button>
-      </Sheet>
+      </BottomSheet>
     )
   }
   return (
-    <Sheet title={title} onClose={onClose}>
+    <BottomSheet title={title} onClose={onClose}>
       <form
         onSubmit={(event) => {
           event.preventDefault()
@@ -52,11 +52,11 @@ export function FormSheet<Value extends object>(props: FormSheetProps<Value>) {
       >
         {children}
         {answers && <Fields {...answers} asks={asks} wrong={(name) => problem?.of(`body.${name}`)} />}
-        <Wrong problem={problem} except={[...fields, ...pathsOf(asks)]} />
+        <ErrorMessage problem={problem} except={[...fields, ...pathsOf(asks)]} />
         <button type="submit" className={`button wide${danger ? ' danger-fill' : ''}`} disabled={busy || !ready}>
           {act}
         </button>
       </form>
-    </Sheet>
+    </BottomSheet>
   )
 }

@@ -8,7 +8,7 @@ interface AskedProps<Data> {
   children: (data: Data) => ReactNode
 }
 
-export function Asked<Data>({ asked, children }: AskedProps<Data>) {
+export function QueryBoundary<Data>({ asked, children }: AskedProps<Data>) {
   if (asked.data !== undefined) return children(asked.data)
   return asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />
 }

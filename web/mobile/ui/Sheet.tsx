@@ -9,7 +9,7 @@ interface SheetProps {
   children: ReactNode
 }
 
-export function Sheet({ title, onClose, children }: SheetProps) {
+export function BottomSheet({ title, onClose, children }: SheetProps) {
   const t = useT()
   const name = useId()
   const dialog = useRef<HTMLDialogElement>(null)

@@ -1,8 +1,8 @@
 /** Asks once more before what nobody can take back, and says what follows. */
 import type { ReactNode } from 'react'
 import type { Problem } from '../../shared/client.ts'
-import { Sheet } from './Sheet.tsx'
-import { Wrong } from './Wrong.tsx'
+import { BottomSheet } from './Sheet.tsx'
+import { ErrorMessage } from './Wrong.tsx'
 
 interface SureProps {
   title: string
@@ -17,9 +17,9 @@ interface SureProps {
 
 export function Sure({ title, act, back, busy, problem, onAct, onClose, children }: SureProps) {
   return (
-    <Sheet title={title} onClose={onClose}>
+    <BottomSheet title={title} onClose={onClose}>
       {children}
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       <div className="sheet-acts">
         <button type="button" className="button wide" disabled={busy} onClick={onAct}>
           {act}
@@ -28,6 +28,6 @@ export function Sure({ title, act, back, busy, problem, onAct, onClose, children
           {back}
         </button>
       </div>
-    </Sheet>
+    </BottomSheet>
   )
 }

@@ -3,14 +3,14 @@ import type { z } from 'zod'
 import { type Duty as DutyShape } from '#contract/party-life/duties'
 import { getRule } from '#contract/directory/provisions'
 import { showDay } from '../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
-import { useElder } from '../../shared/appearance.ts'
+import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
+import { useLargeText } from '../../shared/appearance.ts'
 import { useCounty } from '../../shared/localRules.ts'
 import { useOperation } from '../../shared/query.ts'
-import { Asked } from './QueryBoundary.tsx'
+import { QueryBoundary } from './QueryBoundary.tsx'
 import { Facts } from './Facts.tsx'
 import { ReadAloud } from './ReadAloud.tsx'
-import { Sheet } from './Sheet.tsx'
+import { BottomSheet } from './Sheet.tsx'
 
 interface WhyProps {
   ruleId: string
@@ -24,20 +24,20 @@ const scopes = ['national', 'provincial', 'local', 'product'] as const
 
 export function Why({ ruleId, sentence, duty, onClose }: WhyProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
-  const elder = useElder()
+  const elder = useLargeText()
   const at = useCounty()
   // A duty is explained by the wording it was judged by.
-  const asked = useOperation(getRule, { params: { ruleId }, query: duty === undefined ? { at } : { version: duty.ruleVersion } })
+  const request = useOperation(getRule, { params: { ruleId }, query: duty === undefined ? { at } : { version: duty.ruleVersion } })
   const scopeName = (scope: string) => {
     const known = scopes.find((each) => each === scope)
     return known === undefined ? scope : t(`mobile.why.scopes.${known}`)
   }
   return (
-    <Sheet title={t('mobile.why.title')} onClose={onClose}>
-      <p className="lead">{say(sentence)}</p>
-      {elder && <ReadAloud text={say(sentence)} />}
+    <BottomSheet title={t('mobile.why.title')} onClose={onClose}>
+      <p className="lead">{localize(sentence)}</p>
+      {elder && <ReadAloud text={localize(sentence)} />}
       {duty !== undefined && duty.period !== '-' && (
         <Facts
           rows={[
@@ -46,7 +46,7 @@ export function Why({ ruleId, sentence, duty, onClose }: WhyProps) {
           ]}
         />
       )}
-      <Asked asked={asked}>
+      <QueryBoundary asked={request}>
         {(rule) => (
           <Facts
             rows={[
@@ -57,7 +57,7 @@ export function Why({ ruleId, sentence, duty, onClose }: WhyProps) {
             ]}
           />
         )}
-      </Asked>
-    </Sheet>
+      </QueryBoundary>
+    </BottomSheet>
   )
 }

@@ -19,16 +19,16 @@ export function DeskBoard({ post }: { post: Post }) {
   const held = useOperation(listAssessments, { params: { organisationId } }, { refetchInterval: lookMilliseconds })
   const assessment = held.data?.items.find(({ state }) => state === 'BEGUN') ?? held.data?.items[0]
   const params = { organisationId, assessmentId: assessment?.id ?? '' }
-  const asked = useOperation(getDesk, { params }, { enabled: assessment !== undefined, refetchInterval: deskMilliseconds })
-  const problem = asked.error ?? held.error
-  const freshness = asked.data ? { at: asked.dataUpdatedAt, lagMilliseconds: 0, broken: problem !== null } : null
+  const request = useOperation(getDesk, { params }, { enabled: assessment !== undefined, refetchInterval: deskMilliseconds })
+  const problem = request.error ?? held.error
+  const freshness = request.data ? { at: request.dataUpdatedAt, lagMilliseconds: 0, broken: problem !== null } : null
   const waiting = held.data && !assessment ? <Empty text={t('panels.desk.none')} /> : problem ? <Failed problem={problem} /> : <Loading />
   return (
     <div className="board">
       <Head trail={[{ id: organisationId, name: assessment?.title ?? organisationName }]} freshness={freshness}>
         <Boards post={post} organisationId={organisationId} shown="desk" />
       </Head>
-      <main className="desk-board">{asked.data ? <Desk params={params} desk={asked.data} /> : waiting}</main>
+      <main className="desk-board">{request.data ? <Desk params={params} desk={request.data} /> : waiting}</main>
       <Foot hint={false} />
     </div>
   )

@@ -1,6 +1,6 @@
 import { gatheringModes, gatheringStates, segmentKinds } from '#contract/party-life/meetings'
 import { showDay, showMoment, showTime } from '../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { useVerdict } from '../../shared/party-life/meetings/verdicts.ts'
 import { Attendance } from './Attendance.tsx'
 import { stateMarks } from './marks.ts'
@@ -64,7 +64,7 @@ function Facts({ record }: { record: GatheringRecord }) {
 
 function Body({ record }: { record: GatheringRecord }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const look = useVerdict()
   const language = useLanguage()
   return (
@@ -75,7 +75,7 @@ function Body({ record }: { record: GatheringRecord }) {
           <b className={look(verdict).tone}>
             {look(verdict).sign} {t(segmentKinds.words[verdict.kind])} {look(verdict).word}
           </b>
-          <span>{say(verdict.sentence)}</span>
+          <span>{localize(verdict.sentence)}</span>
         </p>
       ))}
       <h2>{t('screen.record.agenda')}</h2>
@@ -97,7 +97,7 @@ function Body({ record }: { record: GatheringRecord }) {
           </b>
           <span>
             {t('screen.record.votes', { agree: resolution.agree, against: resolution.against, abstain: resolution.abstain })} ·{' '}
-            {say(resolution.sentence)}
+            {localize(resolution.sentence)}
           </span>
         </div>
       ))}

@@ -2,7 +2,7 @@ import { gatheringStates, listGatherings, segmentKinds } from '#contract/party-l
 import type { QueryIn } from '#contract/operation'
 import { dayOf } from '../../shared/dates.ts'
 import { useT } from '../../shared/i18n.ts'
-import { usePages } from '../../shared/query.ts'
+import { usePagedOperation } from '../../shared/query.ts'
 import { Failed, Loading } from '../../shared/states.tsx'
 import { Way } from '../steer/Way.tsx'
 import { Region } from '../Region.tsx'
@@ -20,7 +20,7 @@ interface GatheringsProps {
 /** Gatherings of an organisation and those below it; each row opens the record. */
 export function Gatherings({ organisationId, query, title, showBranch = false }: GatheringsProps) {
   const t = useT()
-  const list = usePages(listGatherings, { params: { organisationId }, query: { ...query, limit: 20 } })
+  const list = usePagedOperation(listGatherings, { params: { organisationId }, query: { ...query, limit: 20 } })
   if (list.data === undefined) return list.error ? <Failed problem={list.error} retry={() => void list.refetch()} /> : <Loading />
   const items = list.data.items
   return (

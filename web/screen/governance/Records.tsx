@@ -8,7 +8,7 @@ import { categoryOf } from '#procedures/reports'
 import type { Problem } from '../../shared/client.ts'
 import { dayOf } from '../../shared/dates.ts'
 import { useT } from '../../shared/i18n.ts'
-import { usePages } from '../../shared/query.ts'
+import { usePagedOperation } from '../../shared/query.ts'
 import { Failed, Loading } from '../../shared/states.tsx'
 import { Region } from '../Region.tsx'
 import { ofAll } from './lines.ts'
@@ -23,12 +23,12 @@ export function CaseRecords({
   figure: { line: string; measure: CaseMeasure }
 }) {
   const query = { view: measure, system: line === ofAll ? undefined : line, limit }
-  const list = usePages(listCases, { params: { organisationId }, query }, { staleTime: 0 })
+  const list = usePagedOperation(listCases, { params: { organisationId }, query }, { staleTime: 0 })
   return <Records list={list} rows={list.data?.items} />
 }
 
 export function ReportRecords({ organisationId, area, view }: { organisationId: string; area: string | undefined; view: ReportMeasure }) {
-  const list = usePages(listReports, { params: { organisationId }, query: { view, area, limit } }, { staleTime: 0 })
+  const list = usePagedOperation(listReports, { params: { organisationId }, query: { view, area, limit } }, { staleTime: 0 })
   const rows = list.data?.items.map((row) => ({ ...row, words: categoryOf(row.category).words, openedOn: dayOf(new Date(row.madeAt)) }))
   return <Records list={list} rows={rows} />
 }

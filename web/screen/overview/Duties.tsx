@@ -1,7 +1,7 @@
 import { dutyStates, listDuties } from '#contract/party-life/duties'
 import type { QueryIn } from '#contract/operation'
-import { useSay, useT } from '../../shared/i18n.ts'
-import { usePages } from '../../shared/query.ts'
+import { useLocalize, useT } from '../../shared/i18n.ts'
+import { usePagedOperation } from '../../shared/query.ts'
 import { useRuleName } from '../../shared/party-life/duties/ruleName.ts'
 import { Failed, Loading } from '../../shared/states.tsx'
 import { Region } from '../Region.tsx'
@@ -19,9 +19,9 @@ const marks = { NOT_APPLICABLE: '', UPCOMING: '○', DUE_SOON: '◐', MET: '●'
 /** What the rules ask for, each with what is on record, its sentence and its article. */
 export function Duties({ organisationId, query }: DutiesProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const nameOf = useRuleName()
-  const list = usePages(listDuties, {
+  const list = usePagedOperation(listDuties, {
     params: { organisationId },
     query: { ...query, limit: 20 },
   })
@@ -51,7 +51,7 @@ export function Duties({ organisationId, query }: DutiesProps) {
               )}
             </p>
             <p className="quiet">
-              {say(duty.why)} {!say(duty.why).includes(duty.citation) && duty.citation}
+              {localize(duty.why)} {!localize(duty.why).includes(duty.citation) && duty.citation}
             </p>
           </li>
         ))}

@@ -1,6 +1,6 @@
 /** 哪里要帮一把: the few places below that have waited longest, each with the reason and what one can do. */
 import { listToHelp } from '#contract/party-life/duties'
-import { useSay, useT } from '../../shared/i18n.ts'
+import { useLocalize, useT } from '../../shared/i18n.ts'
 import { periodInYear } from '../../shared/period.ts'
 import { useOperation } from '../../shared/query.ts'
 import { dutyName } from '../../shared/party-life/duties/ruleName.ts'
@@ -11,13 +11,13 @@ const askAgainMilliseconds = 60_000
 
 export function Help({ organisationId }: { organisationId: string }) {
   const t = useT()
-  const say = useSay()
-  const asked = useOperation(
+  const localize = useLocalize()
+  const request = useOperation(
     listToHelp,
     { params: { organisationId }, query: { order: 'waiting', limit: mostShown } },
     { refetchInterval: askAgainMilliseconds },
   )
-  const items = asked.data?.items ?? []
+  const items = request.data?.items ?? []
   if (items.length === 0) return null
   return (
     <section className="help" aria-labelledby="help">
@@ -32,7 +32,7 @@ export function Help({ organisationId }: { organisationId: string }) {
                   {periodInYear(first.period, t)} {dutyName(first, t)}
                 </span>
               )}
-              {first && <small>{say(first.help)}</small>}
+              {first && <small>{localize(first.help)}</small>}
             </Way>
           </li>
         ))}

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { z } from 'zod'
 import type { Happening as HappeningShape } from '#contract/portal/overview'
 import { dayOf, showTime } from '../../shared/dates.ts'
-import { type Language, useLanguage, useSay, useT } from '../../shared/i18n.ts'
+import { type Language, useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { Region } from '../Region.tsx'
 import { Way } from '../steer/Way.tsx'
 
@@ -14,7 +14,7 @@ const newMilliseconds = 4000
 /** 刚刚: what just happened within this organisation, newest first; each line opens its record. */
 export function Just({ happenings, within }: { happenings: Happening[]; within: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const newest = useNewest(happenings[0]?.id)
   return (
@@ -29,7 +29,7 @@ export function Just({ happenings, within }: { happenings: Happening[]; within: 
               <li key={id} className={id === newest ? 'moved' : undefined} data-happening={id}>
                 <Way to={gatheringId === null ? `/o/${organisationId}` : `/o/${organisationId}/g/${gatheringId}`}>
                   <time dateTime={at}>{whenOf(at, language)}</time>
-                  <span>{say(text)}</span>
+                  <span>{localize(text)}</span>
                   {pathBelow(trail, within) !== '' && <small>{pathBelow(trail, within)}</small>}
                 </Way>
               </li>

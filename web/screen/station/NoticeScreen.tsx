@@ -5,7 +5,7 @@ import { listShown } from '#contract/core/publicCases'
 import { getCalls, getStation } from '#contract/public-services/stations'
 import { CodePicture } from '../../shared/CodePicture.tsx'
 import { showDay } from '../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { chooseTheme } from '../../shared/appearance.ts'
 import { platformOrigin } from '../../shared/origin.ts'
 import { useOperation } from '../../shared/query.ts'
@@ -27,11 +27,11 @@ export function NoticeScreen({ stationId }: { stationId: string }) {
   useAwake()
   // After a power cut the television is there before the network.
   const [isThere, setThere] = useState(false)
-  const asked = useOperation(getStation, { params: { stationId } }, { refetchInterval: isThere ? every.rest : every.quiet })
-  if (asked.data === undefined)
-    return <main>{asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />}</main>
+  const request = useOperation(getStation, { params: { stationId } }, { refetchInterval: isThere ? every.rest : every.quiet })
+  if (request.data === undefined)
+    return <main>{request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />}</main>
   if (!isThere) setThere(true)
-  const { name, hours, phone, areaCode } = asked.data
+  const { name, hours, phone, areaCode } = request.data
   return (
     <main className="posted">
       <header>
@@ -85,7 +85,7 @@ function Calls({ stationId }: { stationId: string }) {
 
 function Posted({ area }: { area: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const items = useOperation(listShown, { query: { postedAt: area, limit: 3 * onAPage } }, { refetchInterval: every.rest }).data?.items
   const pages = Math.max(1, Math.ceil((items?.length ?? 0) / onAPage))
@@ -100,7 +100,7 @@ function Posted({ area }: { area: string }) {
         {items?.slice(page * onAPage, (page + 1) * onAPage).map(({ id, name, column, organisationName, on }) => (
           <li key={id}>
             <b>{name}</b>
-            <small>{[say(column), organisationName, showDay(on, language)].join(' · ')}</small>
+            <small>{[localize(column), organisationName, showDay(on, language)].join(' · ')}</small>
           </li>
         ))}
       </ul>

@@ -8,8 +8,8 @@ import { getGathering } from '#contract/party-life/meetings'
 import type { Operation } from '#contract/operation'
 import { putRecord } from '#contract/party-life/record'
 import { type AnyInput, type Heard, onHeard, onSignedOut, postInUse, Problem, standInFor } from '../client.ts'
-import { keep, kept as remembered } from '../device.ts'
-import { currentLanguage, word } from '../i18n.ts'
+import { saveLocal, loadLocal as remembered } from '../device.ts'
+import { currentLanguage, translate } from '../i18n.ts'
 import { actFor, answerOf, isDoneAgain, Sights } from './command.ts'
 import { Shelf } from './answer.ts'
 import { arrivalOf, hasArrived } from './arrivals.ts'
@@ -101,7 +101,7 @@ async function openAfter(before: Promise<void>, accountId: string): Promise<void
   say(nothing)
   try {
     opened = { accountId, store: await SealedStore.open(accountId) }
-    keep('account', accountId)
+    saveLocal('account', accountId)
     await openDrafts(accountId, opened.store)
     await look()
   } catch {
@@ -211,7 +211,7 @@ export async function act(operation: Operation, input: AnyInput): Promise<unknow
   } catch (error) {
     if (!isFull(error)) throw error
     say({ tight: true })
-    throw new Problem('STORAGE_FULL', 0, word('shared.storageFull'))
+    throw new Problem('STORAGE_FULL', 0, translate('shared.storageFull'))
   }
   for (const { act: before } of syncNow().told) if (isDoneAgain(before, waiting)) await opened.store.read(before.id)
   // Listened to before anybody can send it, this tab or another.
@@ -335,7 +335,7 @@ async function forgetHere(): Promise<void> {
   const before = opened
   opened = undefined
   closeDrafts()
-  keep('account', null)
+  saveLocal('account', null)
   keptHere = new Map()
   say(nothing)
   before?.store.close()

@@ -4,7 +4,7 @@ import { registerMyself } from '#contract/party-life/floating'
 import { putGathering } from '#contract/party-life/meetings'
 import type { BodyIn, Operation } from '#contract/operation'
 import { putRecord } from '#contract/party-life/record'
-import { dayOf, departureAmiss, everywhere, heldAmiss, type Misfit, planAmiss, rollAmiss, visitAmiss } from '#rules'
+import { dayOf, departureAmiss, nationalDefault, heldAmiss, type Violation, planAmiss, rollAmiss, visitAmiss } from '#rules'
 import { planIn, recordIn } from './defaults.ts'
 import type { Whole } from './predict.ts'
 
@@ -15,18 +15,18 @@ interface Known {
   whole: Whole | undefined
 }
 
-const checks: Readonly<Record<string, (body: unknown, known: Known) => Misfit | undefined>> = {
+const checks: Readonly<Record<string, (body: unknown, known: Known) => Violation | undefined>> = {
   [putGathering.id]: (body) => planAmiss(planIn(body as BodyIn<typeof putGathering>)),
   [putRecord.id]: (body, { now, whole }) => {
     const record = recordIn(body as BodyIn<typeof putRecord>)
     // Held on another day than this phone knows, it has the roll of that day.
     const sameDay = whole !== undefined && dayOf(new Date(record.actualStart)) === dayOf(new Date(whole.actualStart ?? whole.plannedStart))
-    return heldAmiss(record, now, whole?.county ?? everywhere.at) ?? (sameDay ? rollAmiss(record, whole.roster) : undefined)
+    return heldAmiss(record, now, whole?.county ?? nationalDefault.at) ?? (sameDay ? rollAmiss(record, whole.roster) : undefined)
   },
   [registerMyself.id]: (body) => departureAmiss(body as BodyIn<typeof registerMyself>),
   [putHomeVisit.id]: (body, { now }) => visitAmiss(body as BodyIn<typeof putHomeVisit>, dayOf(now)),
 }
 
 /** What does not fit in the body of an act; undefined when the platform may take it. */
-export const amissIn = (operation: Pick<Operation, 'id'>, body: unknown, known: Known): Misfit | undefined =>
+export const amissIn = (operation: Pick<Operation, 'id'>, body: unknown, known: Known): Violation | undefined =>
   checks[operation.id]?.(body, known)

@@ -4,7 +4,17 @@ import { activate as operation } from '#contract/administration/activation'
 import type { ReturnsOf } from '#contract/operation'
 import * as accounts from '#modules/portal/identity'
 import { membersWithNumber } from '#modules/directory/members'
-import { type Call, type Context, DomainError, hashPassword, inNameOf, type Services, sql, tell, type Within } from '#platform'
+import {
+  type Call,
+  type Context,
+  DomainError,
+  hashPassword,
+  onBehalfOf,
+  type Services,
+  sql,
+  notifyAll,
+  type RunInTransaction,
+} from '#platform'
 import { isInUse, isPrivileged, maxWrongTries } from './people.ts'
 
 interface Match {
@@ -52,7 +62,7 @@ async function notifyGuardians(ctx: Context, name: string, { issuedBy, issuedByN
     select distinct p.account_id from platform.post p join organisations.organisation o on o.id = p.node_id
     where o.parent_id is null and p.role in ('ORG_DEPARTMENT', 'SECURITY_ADMIN', 'AUDITOR') and p.account_id <> ${issuedBy}
       and (p.until_day is null or p.until_day >= platform.today())`)
-  await tell(ctx, guardians, {
+  await notifyAll(ctx, guardians, {
     kind: 'activation.used',
     title: { zh: `管理员${name}的账号已激活`, en: `The account of administrator ${name} was activated` },
     body: { zh: `激活码由${issuedByName}发放。请确认是本人激活。`, en: `${issuedByName} issued the code. Confirm that ${name} used it.` },
@@ -63,7 +73,11 @@ async function notifyGuardians(ctx: Context, name: string, { issuedBy, issuedByN
 }
 
 /** @throws DomainError SIGN_IN_REFUSED, TOO_MANY_ATTEMPTS, BUSY */
-export async function activate(services: Services, call: Call<typeof operation>, within: Within): Promise<ReturnsOf<typeof operation>> {
+export async function activate(
+  services: Services,
+  call: Call<typeof operation>,
+  within: RunInTransaction,
+): Promise<ReturnsOf<typeof operation>> {
   const { phone, code, password, deviceId } = call.body
   await within(async (ctx) => {
     await services.proofs.countPassword(ctx, { phone, deviceId, network: call.network, isKnown: false })
@@ -79,7 +93,7 @@ export async function activate(services: Services, call: Call<typeof operation>,
     const { name } = await ctx.get(
       sql<{ name: string }>`update platform.account set password_hash = ${passwordHash} where id = ${id} returning name`,
     )
-    ctx.audit({ operation: operation.id, county: match.county, subjectId: match.personId, rows: 1 }, inNameOf({ id, name }))
+    ctx.audit({ operation: operation.id, county: match.county, subjectId: match.personId, rows: 1 }, onBehalfOf({ id, name }))
     if (match.approved) await notifyGuardians(ctx, name, match)
     return accounts.startSession(ctx, services, id, call)
   })

@@ -12,39 +12,39 @@ import { me, prove, signIn } from '#contract/portal/identity'
 import { putMember } from '#contract/directory/members'
 import { listNotifications } from '#contract/portal/notifications'
 import type { Role } from '#contract/roles'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { memberBody } from '../../../test/membership.ts'
 
-let app: OpenTestHouse
+let testApp: TestApp
 let admin: Person
 let security: Person
 let secretary: Person
 
 beforeAll(async () => {
-  app = await openTestHouse()
-  admin = await app.signIn('ORG_DEPARTMENT', '省委', { name: '杨部长' })
-  security = await app.signIn('SECURITY_ADMIN', '省委', { name: '周安全' })
-  secretary = await app.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李书记' })
+  testApp = await createTestApp()
+  admin = await testApp.signIn('ORG_DEPARTMENT', '省委', { name: '杨部长' })
+  security = await testApp.signIn('SECURITY_ADMIN', '省委', { name: '周安全' })
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李书记' })
 })
-afterAll(() => app.close())
+afterAll(() => testApp.close())
 
 const password = 'a long password'
 let count = 0
 const newPhone = () => `196${String((count += 1)).padStart(8, '0')}`
 
 async function addMember(name: string, phone: string | null = newPhone()) {
-  const params = { organisationId: app.node('甲村党支部').id, memberId: randomUUID() }
+  const params = { organisationId: testApp.node('甲村党支部').id, memberId: randomUUID() }
   await secretary.call(putMember, { params, body: memberBody({ name, phone, sharesPhone: true }) })
   return { id: params.memberId, phone: phone ?? '' }
 }
 
 /** A post holder who has never signed in. */
 function addHolder(name: string, role: Role, at: string, phone = newPhone()) {
-  const { identity } = app.house.services
-  return app.inside(async (ctx) => {
+  const { identity } = testApp.app.services
+  return testApp.inside(async (ctx) => {
     const id = await identity.ensureAccount(ctx, { id: randomUUID(), name, phone, subjectId: null })
-    await identity.putPost(ctx, { accountId: id, role, nodeId: app.node(at).id })
+    await identity.putPost(ctx, { accountId: id, role, nodeId: testApp.node(at).id })
     return { id, phone }
   })
 }
@@ -59,28 +59,28 @@ const attempt = (phone: string, code: string) => ({
   body: { phone, code, password, deviceId: randomUUID() },
   from: `10.0.0.${(count += 1)}`,
 })
-const statusOf = async (phone: string, code: string) => (await app.stranger.ask(activate, attempt(phone, code))).status
+const statusOf = async (phone: string, code: string) => (await testApp.stranger.ask(activate, attempt(phone, code))).status
 const stateOf = async (q: string) => (await admin.call(listActivationPeople, { query: { q } })).items[0]?.state
 
 test('a branch gets slips for its members, and a slip opens the member’s account once', async () => {
   const [{ id, phone }] = [await addMember('龙正华'), await addMember('无手机', null)]
-  const body = { placeId: app.node('甲村党支部').id }
+  const body = { placeId: testApp.node('甲村党支部').id }
   const { slips } = await admin.call(issueActivationCodes, { body })
   expect(slips).toEqual([{ name: '龙正华', phoneMasked: '196****0001', placeName: '甲村党支部', code: expect.stringMatching(/^\d{12}$/) }])
   const code = slips[0]?.code ?? ''
   expect((await admin.call(issueActivationCodes, { body })).slips, 'valid codes are left alone').toEqual([])
   expect([await stateOf('龙正华'), await stateOf('无手机'), await stateOf('李书记')]).toEqual(['ISSUED', 'NO_PHONE', 'IN_USE'])
-  expect(JSON.stringify(await app.inside((ctx) => ctx.query(sql`select c::text from activation.code c`)))).not.toContain(code)
+  expect(JSON.stringify(await testApp.inside((ctx) => ctx.query(sql`select c::text from activation.code c`)))).not.toContain(code)
 
   const first = attempt(phone, code)
-  const answer = await app.house.app.inject({ method: 'POST', url: '/api/sign-in/activation', payload: first.body })
+  const answer = await testApp.app.http.inject({ method: 'POST', url: '/api/sign-in/activation', payload: first.body })
   expect(answer.json()).toMatchObject({ name: '龙正华', hasPassword: true, member: { memberId: id }, posts: [{ role: 'MEMBER' }] })
   const headers = { cookie: answer.cookies.map(({ name, value }) => `${name}=${value}`).join('; '), 'x-device-id': first.body.deviceId }
-  expect((await app.house.app.inject({ method: 'POST', url: `/api${prove.path}`, headers, payload: { password } })).statusCode).toBe(200)
+  expect((await testApp.app.http.inject({ method: 'POST', url: `/api${prove.path}`, headers, payload: { password } })).statusCode).toBe(200)
   expect(await statusOf(phone, code)).toBe(401)
-  expect((await app.stranger.ask(signIn, { body: { phone, password, deviceId: randomUUID() } })).status).toBe(200)
+  expect((await testApp.stranger.ask(signIn, { body: { phone, password, deviceId: randomUUID() } })).status).toBe(200)
   const audit = sql`select operation, actor_name from platform.audit where subject_id = ${id} and operation like 'activation.%' order by operation`
-  expect(await app.inside((ctx) => ctx.query(audit))).toEqual([
+  expect(await testApp.inside((ctx) => ctx.query(audit))).toEqual([
     { operation: 'activation.activate', actorName: '龙正华' },
     { operation: 'activation.issueCodes', actorName: '杨部长' },
   ])
@@ -92,7 +92,7 @@ test('a code is void after a reissue, after ten wrong tries, and after its last 
   for (let n = 0; n < 10; n += 1) expect(await statusOf(phone, revoked)).toBe(401)
   expect([await statusOf(phone, guessed), await stateOf('王记录')]).toEqual([401, 'LAPSED'])
   const expired = await issue(id)
-  await app.inside((ctx) => ctx.query(sql`update activation.code set expires_at = platform.now() where person_id = ${id}`))
+  await testApp.inside((ctx) => ctx.query(sql`update activation.code set expires_at = platform.now() where person_id = ${id}`))
   expect(await statusOf(phone, expired)).toBe(401)
   expect(await statusOf(phone, await issue(id))).toBe(200)
 })
@@ -100,14 +100,14 @@ test('a code is void after a reissue, after ten wrong tries, and after its last 
 test('of two members with one number, the code opens the account of the one it was issued for', async () => {
   const { phone } = await addMember('张夫')
   const wife = await addMember('张妻', phone)
-  expect(await app.stranger.call(activate, attempt(phone, await issue(wife.id)))).toMatchObject({ name: '张妻' })
+  expect(await testApp.stranger.call(activate, attempt(phone, await issue(wife.id)))).toMatchObject({ name: '张妻' })
   expect(await stateOf('张夫')).toBe('PHONE_TAKEN')
 })
 
 test('a code never opens an account in use; after a reset by two people a new code does', async () => {
   const { id, phone } = await addHolder('赵书记', 'BRANCH_SECRETARY', '乙村党支部')
   const old = await issue(id)
-  const owner = await app.signIn('BRANCH_SECRETARY', '乙村党支部', { phone })
+  const owner = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部', { phone })
   expect(await statusOf(phone, old)).toBe(401)
   expect(await admin.refusal(issueActivationCodes, { body: { personIds: [id] } })).toMatchObject({ code: 'WRONG_STATE' })
   expect(await admin.refusal(resetAccount, { params: { personId: id }, body: { reason: '忘记密码' } })).toMatchObject({
@@ -138,7 +138,7 @@ test('a code issued before its holder became an administrator is void', async ()
 })
 
 test('an issuer reaches only people whose posts all lie in their scope, and a security administrator sees no roster', async () => {
-  const town = await app.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '镇委员' })
+  const town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '镇委员' })
   const both = await addHolder('两处任职', 'RECORDER', '甲村党支部')
   await addHolder('两处任职', 'RECORDER', '丙村党支部', both.phone)
   const outside = await addHolder('外镇', 'RECORDER', '丙村党支部')
@@ -148,7 +148,7 @@ test('an issuer reaches only people whose posts all lie in their scope, and a se
     'NOT_FOUND',
     'WRONG_STATE',
   ])
-  expect(await town.refusal(listActivationPeople, { query: { placeId: app.node('乙镇党委').id } })).toMatchObject({ code: 'NOT_FOUND' })
+  expect(await town.refusal(listActivationPeople, { query: { placeId: testApp.node('乙镇党委').id } })).toMatchObject({ code: 'NOT_FOUND' })
   expect((await town.call(listActivationPlaces, { query: { q: '村' } })).items).toHaveLength(2)
   await addMember('普通党员')
   expect((await security.call(listActivationPeople, { query: { q: '普通党员' } })).items).toEqual([])

@@ -3,7 +3,7 @@ import { randomInt, randomUUID } from 'node:crypto'
 import { activationStates, issueActivationCodes, maxCodesAtOnce, resetAccount } from '#contract/administration/activation'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { roles } from '#contract/roles'
-import { cannot, type Context, DomainError, mustAgree, put, type Services, sql, tell } from '#platform'
+import { domainError, type Context, DomainError, requireApproval, put, type Services, sql, notifyAll } from '#platform'
 import { getPlace, listPeople, type Person, presentPerson } from './people.ts'
 
 type Request = BodyOf<typeof issueActivationCodes>
@@ -16,7 +16,7 @@ async function getPeople(ctx: Context, ids: readonly string[]): Promise<Person[]
   if (people.length < new Set(ids).size) throw new DomainError('NOT_FOUND')
   const { name } = people.find(({ inReach }) => !inReach) ?? {}
   if (name === undefined) return people
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     `${name}是您本人，或在您的管理范围之外另有岗位，请由上级管理员办理。`,
     `${name} is you, or also holds a post outside your scope. Ask a higher administrator.`,
@@ -40,7 +40,7 @@ async function checkChosen(ctx: Context, services: Services, people: readonly Pe
   const unfit = people.find(({ state }) => !['NOT_ISSUED', 'ISSUED', 'LAPSED'].includes(state))
   if (unfit !== undefined) {
     const { zh, en } = activationStates.words[unfit.state]
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       `${unfit.name}：${zh}，不能发放激活码。请取消勾选后重试。`,
       `${unfit.name} cannot get a code (${en}). Leave them out.`,
@@ -49,7 +49,7 @@ async function checkChosen(ctx: Context, services: Services, people: readonly Pe
   const privileged = people.filter(({ needsApproval }) => needsApproval)
   if (privileged.length === 0) return
   const { zh, en } = describe(services, privileged)
-  await mustAgree(ctx, services, {
+  await requireApproval(ctx, services, {
     operation: issueActivationCodes,
     needs: 'agree:post',
     node: ctx.post.node,
@@ -102,10 +102,10 @@ export async function reset(ctx: Context, services: Services, personId: string, 
   const people = await getPeople(ctx, [personId])
   const [person] = people
   if (person?.state !== 'IN_USE' || person.accountId === null)
-    throw cannot('WRONG_STATE', '该账号尚未开通，可直接发放激活码。', 'This account is not in use; issue a code for it.')
+    throw domainError('WRONG_STATE', '该账号尚未开通，可直接发放激活码。', 'This account is not in use; issue a code for it.')
   const { accountId, county } = person
   const { zh, en } = describe(services, people)
-  await mustAgree(ctx, services, {
+  await requireApproval(ctx, services, {
     operation: resetAccount,
     needs: 'agree:post',
     node: ctx.post.node,
@@ -123,7 +123,7 @@ export async function reset(ctx: Context, services: Services, personId: string, 
   await ctx.query(sql`delete from activation.code where person_id in (${personId}, ${accountId})`)
   ctx.audit({ operation: resetAccount.id, county, subjectId: personId, rows: 1 })
   ctx.after(() => services.forget(accountId))
-  await tell(ctx, [accountId], {
+  await notifyAll(ctx, [accountId], {
     kind: 'activation.reset',
     title: { zh: '您的账号已重置', en: 'Your account was reset' },
     body: {

@@ -6,15 +6,15 @@ import {
   type Context,
   done,
   handle,
-  type Handled,
+  type RouteHandler,
   handleInSteps,
   handleReading,
   isId,
-  listAgreed,
+  listApproved,
   pageBy,
   type Services,
   sql,
-  wrongCursor,
+  invalidCursor,
 } from '#platform'
 import { activate } from './activate.ts'
 import { issueCodes, reset } from './issue.ts'
@@ -25,7 +25,7 @@ const placesShown = 15
 function after(cursor: string | undefined) {
   if (cursor === undefined) return sql`true`
   const [path = '', id] = cursor.split('~')
-  if (!/^[\da-z/]+$/.test(path) || !isId(id)) throw wrongCursor()
+  if (!/^[\da-z/]+$/.test(path) || !isId(id)) throw invalidCursor()
   return sql`(path, id) > (${path}, ${id}::uuid)`
 }
 
@@ -33,14 +33,14 @@ async function list(ctx: Context, services: Services, { placeId, q, state, curso
   const where = sql`${after(cursor)} and position(${q} in name) > 0 and ${state === undefined ? sql`true` : sql`state = ${state}`}`
   const people = await listPeople(ctx, await getPlace(ctx, services, placeId), where, limit + 1)
   const { items, next } = pageBy(people, limit, ({ path, id }) => `${path}~${id}`)
-  const approved = (await listAgreed(ctx, contract.issueActivationCodes.id)).map(({ id, about, askedSealed }) => {
+  const approved = (await listApproved(ctx, contract.issueActivationCodes.id)).map(({ id, about, askedSealed }) => {
     const { body } = JSON.parse(services.secrets.open(askedSealed)) as { body: BodyOf<typeof contract.issueActivationCodes> }
     return { id, about, personIds: body.personIds ?? [], validDays: body.validDays }
   })
   return { items: items.map((person) => presentPerson(services, person)), next, approved }
 }
 
-export const routes = (services: Services): Handled[] => [
+export const routes = (services: Services): RouteHandler[] => [
   handleReading(contract.listActivationPeople, services, (ctx, { query }) => list(ctx, services, query)),
   handle(contract.listActivationPlaces, async (ctx, { query: { q } }) => {
     const organisations = q === '' ? [ctx.post.node] : (await searchOrganisations(ctx, ctx.scope, { q, limit: placesShown })).items

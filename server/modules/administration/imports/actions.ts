@@ -1,7 +1,7 @@
 /** What the uploader does to an import after the upload. Each action locks the import, and a repeated request changes nothing. */
 import type { putImportRow } from '#contract/administration/imports'
 import type { BodyOf } from '#contract/operation'
-import { cannot, type Context, DomainError, mustBeFresh, type Services, sql, wrong } from '#platform'
+import { domainError, type Context, DomainError, requireRecentAuth, type Services, sql, validationError } from '#platform'
 import { listChunks, maxChunkRows, readChunk, writeChunk } from './chunks.ts'
 import { queueImport } from './jobs.ts'
 import { definitions } from './kinds/index.ts'
@@ -20,7 +20,7 @@ export async function putRow(ctx: Context, services: Services, id: string, rowId
   const { fields } = definitions[record.kind].format(record.variant)
   for (const key of Object.keys(body.cells)) {
     if (fields.every((field) => field.key !== key))
-      throw wrong(
+      throw validationError(
         'INVALID',
         `body.cells.${key}`,
         `本类导入没有“${key}”字段，请删除后重试。`,
@@ -44,10 +44,10 @@ export async function commit(ctx: Context, services: Services, id: string, versi
   if (record.state === 'IMPORTING' || record.state === 'IMPORTED') return record
   assertState(record, ['READY', 'STOPPED'], { zh: '确认导入', en: 'commit' })
   if (version !== record.version)
-    throw cannot('STALE_VERSION', '预览内容已有变化，请核对后重新确认导入。', 'The preview has changed. Review it and commit again.')
+    throw domainError('STALE_VERSION', '预览内容已有变化，请核对后重新确认导入。', 'The preview has changed. Review it and commit again.')
   if (node.ended) throw new DomainError('ENDED')
   // These kinds give people access, so they need the same recent proof of identity as granting a single post.
-  if (record.kind === 'posts' || record.kind === 'staff') mustBeFresh(ctx.account)
+  if (record.kind === 'posts' || record.kind === 'staff') requireRecentAuth(ctx.account)
   await ctx.query(sql`delete from imports.source where import_id = ${record.id}`)
   ctx.happened('imports.import.committed', node, record.id, { rows: record.rowsTotal })
   return startStep(ctx, record, { state: 'IMPORTING', committedAt: record.committedAt ?? ctx.now.toISOString(), dismissed: false })

@@ -1,6 +1,6 @@
 /** Runs a batch so that a row which makes it throw fails alone. */
 import type { Words } from '#contract/vocabulary'
-import { type Context, DomainError, inLanguage, type Services, sql, translate } from '#platform'
+import { type Context, DomainError, inLanguage, type Services, sql, toDomainError } from '#platform'
 
 /** The result of a row that made its batch throw. */
 export class Thrown {
@@ -11,7 +11,7 @@ export class Thrown {
 }
 
 /** Whether the same work may succeed later: the database is away, or another transaction was in the way. */
-export const isTransient = (error: unknown): boolean => ['BUSY', 'DATABASE_AWAY'].includes(translate(error).code)
+export const isTransient = (error: unknown): boolean => ['BUSY', 'DATABASE_AWAY'].includes(toDomainError(error).code)
 
 /** What the user reads of an error. An unexpected one is logged. */
 export function explainError(error: unknown, { log }: Services): Words {

@@ -1,6 +1,17 @@
 /** The background job that runs an import's current step, and the job that resumes and deletes imports. */
 import { importRetentionDays, type ImportState, runningImportStates } from '#contract/administration/imports'
-import { addJob, type Caller, cannot, type Context, inNameOf, type Job, type Services, sql, transact, type Within } from '#platform'
+import {
+  addJob,
+  type Caller,
+  domainError,
+  type Context,
+  onBehalfOf,
+  type Job,
+  type Services,
+  sql,
+  transact,
+  type RunInTransaction,
+} from '#platform'
 import { explainError, isTransient } from './isolate.ts'
 import { definitions } from './kinds/index.ts'
 import { deleteRows, getTarget, type ImportRecord, openLayout, updateProgress } from './records.ts'
@@ -23,10 +34,10 @@ async function getUploader(ctx: Context, { identity }: Services, { accountId, po
   const posts = await identity.posts(ctx, accountId)
   const post = posts.find(({ id }) => id === postId)
   if (post === undefined)
-    throw cannot('NOT_ALLOWED', '导入人的岗位已结束，导入已中止。', 'The uploader’s post has ended, so the import stopped.')
+    throw domainError('NOT_ALLOWED', '导入人的岗位已结束，导入已中止。', 'The uploader’s post has ended, so the import stopped.')
   const account = await ctx.get(sql<{ name: string; subjectId: string | null; personId: string | null }>`
     select name, subject_id, person_id from platform.account where id = ${accountId}`)
-  return inNameOf({ id: accountId, ...account, provenAt: ctx.now.toISOString(), posts }, post)
+  return onBehalfOf({ id: accountId, ...account, provenAt: ctx.now.toISOString(), posts }, post)
 }
 
 /**
@@ -35,7 +46,7 @@ async function getUploader(ctx: Context, { identity }: Services, { accountId, po
  * @param until time in `performance.now()` after which no batch begins
  * @returns whether work is left
  */
-export async function runImport(within: Within, services: Services, importId: string, until = Infinity): Promise<boolean> {
+export async function runImport(within: RunInTransaction, services: Services, importId: string, until = Infinity): Promise<boolean> {
   let pass: CheckPass | undefined
   const runBatch = async (outer: Context): Promise<boolean> => {
     const record = await findRunning(outer, importId)
@@ -66,7 +77,7 @@ export async function runImport(within: Within, services: Services, importId: st
 
 export function jobs(services: Services): Job[] {
   // The web pool keeps row-level security in force. Tables grow fast during an import, so no plan is cached.
-  const inWebPool: Within = (work) =>
+  const inWebPool: RunInTransaction = (work) =>
     transact(
       services.pool,
       async (ctx) => {

@@ -1,7 +1,7 @@
 /** The column mapping that the user confirms: validates it, turns the file into chunks of rows, and starts the check. */
 import type { ImportDetail, ImportSheet, putImportMapping } from '#contract/administration/imports'
 import type { BodyOf } from '#contract/operation'
-import { type Context, DomainError, type Services, sql, type Within, wrong } from '#platform'
+import { type Context, DomainError, type Services, sql, type RunInTransaction, validationError } from '#platform'
 import { startStep } from './actions.ts'
 import { listChunks, maxChunkRows, readChunk, sealJson } from './chunks.ts'
 import type { ImportField } from './definition.ts'
@@ -18,18 +18,23 @@ function checkColumns(fields: readonly ImportField[], sheet: ImportSheet, path: 
   const keys = columns.map(({ field }) => field)
   const unknown = [...keys, ...Object.keys(defaults)].find((key) => key !== null && fields.every((field) => field.key !== key))
   if (unknown !== undefined)
-    throw wrong('INVALID', path, `本类导入没有“${unknown}”字段，请重新选择。`, `This import has no field “${unknown}”. Choose another.`)
+    throw validationError(
+      'INVALID',
+      path,
+      `本类导入没有“${unknown}”字段，请重新选择。`,
+      `This import has no field “${unknown}”. Choose another.`,
+    )
   if (!sheet.used) return
   for (const { key, heading, required } of fields) {
     if (keys.indexOf(key) !== keys.lastIndexOf(key))
-      throw wrong(
+      throw validationError(
         'INVALID',
         path,
         `工作表“${name}”有多列匹配到“${heading.zh}”，请只保留一列。`,
         `Several columns of sheet “${name}” are mapped to “${heading.en}”. Keep one.`,
       )
     if (required === true && !keys.includes(key) && (defaults[key] ?? '') === '')
-      throw wrong(
+      throw validationError(
         'INVALID',
         path,
         `工作表“${name}”缺少必填列“${heading.zh}”。请选择对应的列，或不导入此工作表。`,
@@ -46,7 +51,7 @@ function validateMapping(fields: readonly ImportField[], sheets: readonly Import
   const mapped = sheets.map((sheet, index): ImportSheet => {
     const given = mapping.sheets[index]
     if (mapping.sheets.length !== sheets.length || given?.fields.length !== sheet.columns.length)
-      throw wrong(
+      throw validationError(
         'INVALID',
         'body.sheets',
         '列匹配与文件的工作表数或列数不一致，请刷新页面后重试。',
@@ -59,7 +64,7 @@ function validateMapping(fields: readonly ImportField[], sheets: readonly Import
     return result
   })
   if (!mapping.acknowledgeUnused && mapped.some(leavesContentOut))
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.acknowledgeUnused',
       '部分工作表或列不会导入。请为其选择字段，或勾选确认后继续。',
@@ -79,14 +84,14 @@ function listAbsentColumns(fields: readonly ImportField[], sheets: readonly Impo
 
 function assertRowCount(rows: number, maxRows = Infinity): void {
   if (rows === 0)
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.sheets',
       '没有可导入的数据行，请至少选择一个有数据的工作表。',
       'Choose at least one sheet that has data rows.',
     )
   if (rows > maxRows)
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.sheets',
       `所选工作表共${rows}行，超过本类导入${maxRows}行的上限，请分批导入。`,
@@ -118,7 +123,7 @@ async function mapRows(fields: readonly ImportField[], input: Omit<MapInput, 'fi
 }
 
 /** Sets the column mapping and checks every row again. @throws DomainError INVALID, WRONG_STATE, STALE_VERSION */
-export async function putMapping(within: Within, services: Services, id: string, body: Mapping): Promise<ImportDetail> {
+export async function putMapping(within: RunInTransaction, services: Services, id: string, body: Mapping): Promise<ImportDetail> {
   const { secrets } = services
   async function open(ctx: Context) {
     const opened = await openOwnImport(ctx, services, id, true)

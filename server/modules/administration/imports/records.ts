@@ -16,7 +16,18 @@ import type { QueryOf } from '#contract/operation'
 import { holds, reaches } from '#contract/roles'
 import type { Words } from '#contract/vocabulary'
 import { assertTopOrganisation } from '#modules/directory/organisations'
-import { cannot, comesAfter, type Context, DomainError, keyOfMoment, type Node, pageOf, relation, type Services, sql } from '#platform'
+import {
+  domainError,
+  afterCursor,
+  type Context,
+  DomainError,
+  keyOfMoment,
+  type Node,
+  pageOf,
+  relation,
+  type Services,
+  sql,
+} from '#platform'
 import { addDays, dayOf } from '#rules'
 import { type ChunkPhase, type Counts, listChunks, openJson, sumCounts } from './chunks.ts'
 import { definitions } from './kinds/index.ts'
@@ -87,7 +98,7 @@ export interface Layout {
 /** @throws DomainError WRONG_STATE once the rows are deleted */
 export function openLayout({ secrets }: Services, { layoutSealed }: ImportRecord): Layout {
   if (layoutSealed !== null) return openJson(secrets, layoutSealed) as Layout
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     `本次导入的明细已删除（取消导入或上传满${importRetentionDays}天后删除）。如需继续，请重新上传文件。`,
     `The rows of this import are deleted: it was cancelled, or uploaded ${importRetentionDays} days ago. Upload the file again.`,
@@ -110,7 +121,7 @@ export async function openOwnImport(ctx: Context, services: Services, id: string
 export function assertState({ state }: ImportRecord, allowed: readonly ImportState[], action: Words): void {
   if (allowed.includes(state)) return
   const { zh, en } = importStates.words[state]
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     `本次导入的状态为“${zh}”，不能${action.zh}。请刷新页面查看最新状态。`,
     `You cannot ${action.en} while the import's state is “${en}”. Reload the page to see the current state.`,
@@ -187,7 +198,7 @@ export async function listOwnImports(ctx: Context, { hierarchy }: Services, { ki
   const rows = await ctx.query(sql<ImportRecord & { key: string }>`
     select *, ${keyOfMoment(sql`uploaded_at`)} as key from imports.import
     where ${importsOfCaller(ctx)} and kind = coalesce(${kind ?? null}, kind) and position(lower(${q.trim()}) in lower(file_name)) > 0
-      and ${comesAfter(cursor, { at: sql`uploaded_at`, id: sql`id` })}
+      and ${afterCursor(cursor, { at: sql`uploaded_at`, id: sql`id` })}
     order by uploaded_at desc, id desc limit ${limit + 1}`)
   const { items, next } = pageOf(rows, limit)
   const nodes = await hierarchy.findAll(ctx, new Set(items.map(({ nodeId }) => nodeId)))

@@ -1,6 +1,6 @@
 import { readAmendmentFile } from '#contract/public-services/catalogue'
 import * as contract from '#contract/administration/imports'
-import { type Call, type Context, handle, type Handled, handleInSteps, type Services } from '#platform'
+import { type Call, type Context, handle, type RouteHandler, handleInSteps, type Services } from '#platform'
 import { cancel, commit, dismiss, putRow, undo } from './actions.ts'
 import { readItemWorkbook } from './kinds/itemsWorkbook.ts'
 import { listRows } from './listRows.ts'
@@ -18,7 +18,7 @@ async function send({ answer }: Pick<Call<unknown>, 'answer'>, { name, sheets }:
   answer.bytes(await writeWorkbook(sheets), xlsxType, name)
 }
 
-export function routes(services: Services): Handled[] {
+export function routes(services: Services): RouteHandler[] {
   const detail = async (ctx: Context, record: Promise<ImportRecord>) => toDetail(ctx, services, await record)
   return [
     handleInSteps(contract.getImportTemplate, (call) => send(call, planTemplate(call.query.kind, call.query.variant ?? null)), workerLimit),

@@ -1,6 +1,6 @@
 /** The three background steps of an import: check, apply and undo. Each call does one batch in the caller's transaction. */
 import type { Words } from '#contract/vocabulary'
-import { DomainError, inTurn } from '#platform'
+import { DomainError, advisoryLock } from '#platform'
 import { type Chunk, listChunks, maxChunkRows, passedCheck, readChunk, type RowKey, type StoredResult, writeChunk } from './chunks.ts'
 import { runIsolated, Thrown } from './isolate.ts'
 import { updateProgress } from './records.ts'
@@ -83,7 +83,7 @@ export async function checkBatch(step: Step, pass: CheckPass): Promise<void> {
 }
 
 /** Two imports of one kind take turns batch by batch, so that each sees what the other has stored. */
-const lockKind = ({ ctx, record }: Step): Promise<unknown> => inTurn(ctx, `import of ${record.kind}`)
+const lockKind = ({ ctx, record }: Step): Promise<unknown> => advisoryLock(ctx, `import of ${record.kind}`)
 
 /** Stores the next batch of rows that passed the check. When none is left, the import is IMPORTED. */
 export async function applyBatch(step: Step): Promise<void> {

@@ -1,8 +1,8 @@
 import { importKinds, importStates } from '#contract/administration/imports'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 import { chunkPhases } from './chunks.ts'
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   {
     table: 'imports.import',
     placement: 'local',

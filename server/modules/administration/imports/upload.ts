@@ -2,7 +2,17 @@
 import { hash } from 'node:crypto'
 import { setImmediate } from 'node:timers/promises'
 import type { ImportDetail, ImportKind, ImportSheet } from '#contract/administration/imports'
-import { cannot, type Context, insert, type Node, sentAgain, type Services, sql, type Within, wrong } from '#platform'
+import {
+  domainError,
+  type Context,
+  insert,
+  type Node,
+  checkIdempotency,
+  type Services,
+  sql,
+  type RunInTransaction,
+  validationError,
+} from '#platform'
 import { sealJson } from './chunks.ts'
 import type { ImportField } from './definition.ts'
 import { definitions } from './kinds/index.ts'
@@ -53,7 +63,7 @@ function describeSheet({ head, isGuide, rowCount, filled }: SheetHead, fields: r
 /** The import that an earlier, identical request has stored. @throws DomainError ID_TAKEN */
 async function findUploaded(ctx: Context, { id, node, kind, variant }: Upload, fileHash: Buffer): Promise<ImportRecord | undefined> {
   const before = await ctx.find(sql<ImportRecord>`select * from imports.import where id = ${id}`)
-  return sentAgain(before, { accountId: ctx.account.id, postId: ctx.post.id, nodeId: node.id, kind, variant }, { fileHash })
+  return checkIdempotency(before, { accountId: ctx.account.id, postId: ctx.post.id, nodeId: node.id, kind, variant }, { fileHash })
 }
 
 async function assertQuota(ctx: Context): Promise<void> {
@@ -61,7 +71,7 @@ async function assertQuota(ctx: Context): Promise<void> {
     select count(*)::int as count from imports.import
     where account_id = ${ctx.account.id} and post_id = ${ctx.post.id} and state in ('MAPPING', 'CHECKING', 'READY')`)
   if (count < maxUnfinished) return
-  throw cannot(
+  throw domainError(
     'QUOTA_FULL',
     `您已有${maxUnfinished}次导入尚未确认，请先在导入记录中完成或取消。`,
     `You have ${maxUnfinished} unfinished imports. Commit or cancel some in the import history first.`,
@@ -72,10 +82,15 @@ async function assertQuota(ctx: Context): Promise<void> {
  * Stores an uploaded file as an import in the state MAPPING. The same request again returns that import as it stands.
  * @throws DomainError INVALID for a file that cannot be read or is past a limit; NOT_ALLOWED, ID_TAKEN, QUOTA_FULL
  */
-export async function upload(within: Within, services: Services, request: Upload, content: unknown): Promise<ImportDetail> {
+export async function upload(within: RunInTransaction, services: Services, request: Upload, content: unknown): Promise<ImportDetail> {
   const { id, node, kind, variant, fileName } = request
   if (!Buffer.isBuffer(content) || content.length === 0)
-    throw wrong('INVALID', 'body.file', '文件中没有内容，请填写后重新上传。', 'The file is empty. Fill it in and upload it again.')
+    throw validationError(
+      'INVALID',
+      'body.file',
+      '文件中没有内容，请填写后重新上传。',
+      'The file is empty. Fill it in and upload it again.',
+    )
   const { fields } = definitions[kind].format(variant)
   const fileHash = hash('sha256', content, 'buffer')
   const repeated = await within(async (ctx) => {
@@ -88,7 +103,7 @@ export async function upload(within: Within, services: Services, request: Upload
 
   const input: ReadInput = { bytes: content, fileName, guide: guideSheet }
   const read = await runInWorker<ReadOutput>(new URL('./readFile.worker.ts', import.meta.url), input)
-  if ('refusal' in read) throw wrong('INVALID', 'body.file', read.refusal.zh, read.refusal.en)
+  if ('refusal' in read) throw validationError('INVALID', 'body.file', read.refusal.zh, read.refusal.en)
   const layout: Layout = { sheets: [], notices: [] }
   for (const sheet of read.sheets) {
     layout.sheets.push(describeSheet(sheet, fields))

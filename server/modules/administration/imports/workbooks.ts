@@ -1,6 +1,6 @@
 /** The workbooks that users download: the template, and the failed rows. */
 import { type ImportKind, importKinds, type ImportSheet } from '#contract/administration/imports'
-import { cannot, type Context, type Services } from '#platform'
+import { domainError, type Context, type Services } from '#platform'
 import { listChunks, maxChunkRows, readChunk, type StoredRow } from './chunks.ts'
 import type { ImportField } from './definition.ts'
 import { definitions } from './kinds/index.ts'
@@ -109,7 +109,8 @@ export async function planFailedRows(ctx: Context, services: Services, id: strin
   const { fields } = definitions[record.kind].format(record.variant)
   const headings = new Map(fields.map(({ key, heading }) => [key, `${heading.zh}：`]))
   const chunks = (await listChunks(ctx, record.id)).filter(({ counts }) => (counts.failed ?? 0) > 0)
-  if (chunks.length === 0) throw cannot('WRONG_STATE', '本次导入没有失败的行，无需下载。', 'This import has no failed rows to download.')
+  if (chunks.length === 0)
+    throw domainError('WRONG_STATE', '本次导入没有失败的行，无需下载。', 'This import has no failed rows to download.')
   const planned: OutputSheet[] = []
   for (const [index, sheet] of sheets.entries()) {
     const failed: FailedRow[] = []

@@ -1,6 +1,6 @@
 /** Reading and writing workbooks takes seconds and much memory, so each file gets a worker thread that ends with it. */
 import { Worker } from 'node:worker_threads'
-import { outsideTransactions } from '#platform'
+import { assertNoTransaction } from '#platform'
 
 /** Heap of one worker. A file that needs more ends the worker, not the server. */
 const resourceLimits = { maxOldGenerationSizeMb: 1024, maxYoungGenerationSizeMb: 16 }
@@ -11,7 +11,7 @@ const timeoutMilliseconds = 180_000
  * @throws Error when the program fails, runs out of memory, or takes more than three minutes
  */
 export async function runInWorker<Output>(program: URL, workerData: unknown): Promise<Output> {
-  outsideTransactions('a workbook')
+  assertNoTransaction('a workbook')
   const worker = new Worker(program, { workerData, resourceLimits })
   const timer = setTimeout(() => void worker.terminate(), timeoutMilliseconds)
   try {

@@ -1,4 +1,4 @@
-/** Worker thread that writes an .xlsx. Every cell is text, so nothing becomes a formula, number or date. Started by `runInWorker`, which calls outsideTransactions(). */
+/** Worker thread that writes an .xlsx. Every cell is text, so nothing becomes a formula, number or date. Started by `runInWorker`, which calls assertNoTransaction(). */
 import { PassThrough } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import { parentPort, workerData } from 'node:worker_threads'

@@ -2,7 +2,7 @@
 import sharp from 'sharp'
 import type { z } from 'zod'
 import type { Branding } from '#contract/administration/setup'
-import { type Context, type Node, outsideTransactions, sql, wrong } from '#platform'
+import { type Context, type Node, assertNoTransaction, sql, validationError } from '#platform'
 
 /** The smallest size that browsers accept for a home-screen icon. */
 const logoPixels = 192
@@ -19,7 +19,7 @@ export const getLogo = async (ctx: Context): Promise<Buffer> =>
 
 /** Fits a picture into a transparent square PNG, without its metadata. @throws DomainError FILE_NOT_READABLE */
 export async function resizeLogo(picture: Buffer): Promise<Buffer> {
-  outsideTransactions('a logo')
+  assertNoTransaction('a logo')
   try {
     return await sharp(picture, { limitInputPixels: 25_000_000 })
       .autoOrient()
@@ -27,7 +27,7 @@ export async function resizeLogo(picture: Buffer): Promise<Buffer> {
       .png()
       .toBuffer()
   } catch {
-    throw wrong(
+    throw validationError(
       'FILE_NOT_READABLE',
       'body',
       '无法读取该图片。请上传 PNG、JPG 或 WebP 格式，长宽不超过 5000 像素。',

@@ -5,7 +5,7 @@ import type { BodyOf } from '#contract/operation'
 import { roles } from '#contract/roles'
 import type { initialise as operation } from '#contract/administration/setup'
 import { setGoLiveDay } from '#modules/directory/organisations'
-import { hashPassword, type Services, sql, type Within, wrong } from '#platform'
+import { hashPassword, type Services, sql, type RunInTransaction, validationError } from '#platform'
 import { assertSetupToken, spendSetupToken } from './link.ts'
 import { createTopOrganisation } from './topOrganisation.ts'
 
@@ -17,13 +17,18 @@ const requiredRoles = ['ORG_DEPARTMENT', 'SECURITY_ADMIN'] as const
 async function validate({ organisation, administrators }: Input): Promise<void> {
   const areas = await readDivisions(organisation.areaCode.slice(0, 2), 'COUNTY')
   if (!areas.some(({ code }) => code === organisation.areaCode))
-    throw wrong('INVALID', 'body.organisation.areaCode', '请选择省、州（市）或县（市、区）。', 'Choose a province, prefecture or county.')
+    throw validationError(
+      'INVALID',
+      'body.organisation.areaCode',
+      '请选择省、州（市）或县（市、区）。',
+      'Choose a province, prefecture or county.',
+    )
   const missing = requiredRoles.find((role) => !administrators.some((person) => person.role === role))
   if (missing !== undefined)
-    throw wrong('INVALID', 'body.administrators', `请添加一名${roles[missing].zh}。`, `Add one person as: ${roles[missing].en}.`)
+    throw validationError('INVALID', 'body.administrators', `请添加一名${roles[missing].zh}。`, `Add one person as: ${roles[missing].en}.`)
   const repeated = administrators.findIndex(({ phone }, index) => administrators.findIndex((other) => other.phone === phone) < index)
   if (repeated !== -1)
-    throw wrong(
+    throw validationError(
       'INVALID',
       `body.administrators.${repeated}.phone`,
       '各管理员须由不同人员担任，手机号不能重复。',
@@ -36,7 +41,7 @@ async function validate({ organisation, administrators }: Input): Promise<void> 
  * @returns the id of the top organisation
  * @throws DomainError SETUP_LINK_INVALID, INVALID
  */
-export async function initialise(within: Within, services: Services, token: string, input: Input): Promise<string> {
+export async function initialise(within: RunInTransaction, services: Services, token: string, input: Input): Promise<string> {
   await within((ctx) => assertSetupToken(ctx, token))
   await validate(input)
   const administrators = await Promise.all(

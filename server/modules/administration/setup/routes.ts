@@ -1,13 +1,13 @@
 import { readDivisions, shortName } from '#modules/directory/areas'
 import * as contract from '#contract/administration/setup'
 import { assertTopOrganisation } from '#modules/directory/organisations'
-import { done, handle, type Handled, handleInSteps, type Services } from '#platform'
+import { done, handle, type RouteHandler, handleInSteps, type Services } from '#platform'
 import { getBranding, getLogo, manifestOf, resizeLogo, saveBranding } from './branding.ts'
 import { finishSetup, getChecklist } from './checklist.ts'
 import { initialise } from './initialise.ts'
 import { assertSetupToken } from './link.ts'
 
-export const routes = (services: Services): Handled[] => [
+export const routes = (services: Services): RouteHandler[] => [
   handleInSteps(contract.getSetupOptions, async ({ caller }, within) => {
     await within((ctx) => assertSetupToken(ctx, caller.secret ?? ''))
     const divisions = await readDivisions('', 'COUNTY')

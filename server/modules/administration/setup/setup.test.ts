@@ -4,14 +4,14 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { findNode } from '#modules/directory/organisations'
 import { signIn } from '#contract/portal/identity'
 import * as contract from '#contract/administration/setup'
-import { openTestHouse, type OpenTestHouse } from '#test-app'
+import { createTestApp, type TestApp } from '#test-app'
 import { createSetupToken } from './link.ts'
 
-let app: OpenTestHouse
+let testApp: TestApp
 beforeAll(async () => {
-  app = await openTestHouse([], { spoilt: true })
+  testApp = await createTestApp([], { spoilt: true })
 })
-afterAll(() => app.close())
+afterAll(() => testApp.close())
 
 const password = 'correct horse battery'
 const administrator = { role: 'ORG_DEPARTMENT', name: '周敏', phone: '19900000101', password } as const
@@ -24,9 +24,9 @@ const body = {
 }
 
 test('the link sets up a county of another province once, and the checklist shows what is missing', { timeout: 180_000 }, async () => {
-  const { stranger } = app
-  const replaced = (await app.inside(createSetupToken)) ?? ''
-  const secret = (await app.inside(createSetupToken)) ?? ''
+  const { stranger } = testApp
+  const replaced = (await testApp.inside(createSetupToken)) ?? ''
+  const secret = (await testApp.inside(createSetupToken)) ?? ''
   expect(await stranger.call(contract.getBranding)).toEqual({ displayName: null, logoVersion: null, needsSetup: true })
   expect((await stranger.refusal(contract.initialise, { secret: replaced, body })).code).toBe('SETUP_LINK_INVALID')
   const samePerson = { ...body, administrators: [administrator, { ...approver, phone: administrator.phone }] }
@@ -34,12 +34,12 @@ test('the link sets up a county of another province once, and the checklist show
 
   const params = await stranger.call(contract.initialise, { secret, body })
   expect((await stranger.refusal(contract.initialise, { secret, body })).code).toBe('SETUP_LINK_INVALID')
-  expect(await app.inside(createSetupToken)).toBeUndefined()
+  expect(await testApp.inside(createSetupToken)).toBeUndefined()
   const me = await stranger.call(signIn, { body: { phone: administrator.phone, password, deviceId: randomUUID() } })
   expect(me.posts).toMatchObject([{ role: 'ORG_DEPARTMENT', atTop: true, organisationName: '琼海市委' }])
 
-  const top = await app.inside((ctx) => findNode(ctx, params.organisationId))
-  const admin = await app.signIn('ORG_DEPARTMENT', top ?? '')
+  const top = await testApp.inside((ctx) => findNode(ctx, params.organisationId))
+  const admin = await testApp.signIn('ORG_DEPARTMENT', top ?? '')
   const { items, finished } = await admin.call(contract.getChecklist, { params })
   expect(finished).toBe(false)
   // The administrator whom this test added has neither a password nor an activation code.

@@ -3,7 +3,7 @@ import { hash } from 'node:crypto'
 import { agencies } from '#modules/directory/agencies'
 import { putAreas } from '#modules/directory/areas'
 import { addOrganisations, type NewOrganisation, pathUnder, toFounding } from '#modules/directory/organisations'
-import { type Context, idOf, type Services, sql, wrong } from '#platform'
+import { type Context, idOf, type Services, sql, validationError } from '#platform'
 
 export type TopOrganisation = Pick<NewOrganisation, 'nameFull' | 'shortName' | 'kind' | 'sector' | 'areaCode'>
 
@@ -16,7 +16,12 @@ export async function createTopOrganisation(ctx: Context, services: Services, to
   await ctx.query(sql`set local statement_timeout = '120s'`)
   await putAreas(ctx, undefined, top.areaCode.slice(0, 2))
   if ((await ctx.find(sql`select from areas.area where code = ${top.areaCode}`)) === undefined)
-    throw wrong('INVALID', 'body.organisation.areaCode', `没有区划代码 ${top.areaCode}，请核对。`, `No area has the code ${top.areaCode}.`)
+    throw validationError(
+      'INVALID',
+      'body.organisation.areaCode',
+      `没有区划代码 ${top.areaCode}，请核对。`,
+      `No area has the code ${top.areaCode}.`,
+    )
   const id = idOf(hash('sha256', top.nameFull, 'buffer'))
   const organisation: NewOrganisation = {
     ...top,

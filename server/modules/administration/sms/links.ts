@@ -1,5 +1,5 @@
 /** Providers forbid links in variables. A message names a fixed page and a six-character key, which opens the link together with the number. */
-import { attempt, type Context, DomainError, put, refuseSpent, type Secrets, sql } from '#platform'
+import { rateLimit, type Context, DomainError, put, assertWithinRateLimit, type Secrets, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 
 /** Without the characters that are easily confused. */
@@ -21,12 +21,12 @@ export async function resolveLink(ctx: Context, secrets: Secrets, phone: string,
     { key: secrets.passing('phone', phone), most: 10 },
     { key: secrets.passing('network', network), most: 600 },
   ]
-  for (const limit of limits) await refuseSpent(ctx, 'sms link', limit.key, limit.most, 3600)
+  for (const limit of limits) await assertWithinRateLimit(ctx, 'sms link', limit.key, limit.most, 3600)
   const row = await ctx.find(sql<{ linkSealed: Buffer }>`
     select link_sealed from sms.link
     where key_hash = any(${secrets.lookups('sms link', `${phone} ${key.toUpperCase()}`)}::bytea[]) and expires_on >= platform.today()`)
   if (row !== undefined) return secrets.open(row.linkSealed)
-  for (const limit of limits) await attempt(ctx, 'sms link', limit.key, limit.most, 3600)
+  for (const limit of limits) await rateLimit(ctx, 'sms link', limit.key, limit.most, 3600)
   throw new DomainError('NOT_FOUND', {
     sentence: {
       zh: '手机号或查询码不正确，或已过期。请对照短信重新填写。',

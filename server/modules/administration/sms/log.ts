@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import type { searchSmsLog, SmsLogEntry } from '#contract/administration/sms'
 import {
-  comesAfter,
+  afterCursor,
   type Context,
   insert,
   type Job,
@@ -11,7 +11,7 @@ import {
   pageOf,
   type RawBuilder,
   type Secrets,
-  type Sentence,
+  type LocalizedText,
   sql,
 } from '#platform'
 import { maskPhone } from '#rules'
@@ -96,7 +96,7 @@ export async function searchLog(
   { cursor, limit }: QueryOf<typeof searchSmsLog>,
 ) {
   const conditions = [
-    comesAfter(cursor, { at: sql`at`, id: sql`id` }),
+    afterCursor(cursor, { at: sql`at`, id: sql`id` }),
     ...(phone === undefined ? [] : [sql`phone_hash = any(${secrets.lookups('sms phone', phone)}::bytea[])`]),
     ...(outcome === undefined ? [] : [sql`outcome = ${outcome}`]),
     ...(template === undefined ? [] : [sql`template = ${template}`]),
@@ -112,7 +112,7 @@ export const findLastTest = (ctx: Context, secrets: Secrets) => findEntry(ctx, s
  * What an administrator must repair, judged by the last seven days under the present settings. A fault ends when a later message is accepted;
  * that of a template, when a later message of that template is.
  */
-export async function findFault(ctx: Context): Promise<{ at: string; explanation: Sentence } | undefined> {
+export async function findFault(ctx: Context): Promise<{ at: string; explanation: LocalizedText } | undefined> {
   const recent = sql`at > platform.now() - interval '7 days' and ${sinceLastChange}`
   const sameTemplate = sql`replace(later.template, 'TEST', 'CODE') = replace(broken.template, 'TEST', 'CODE')`
   const fault = await ctx.find(sql<{ at: string; reason: Reason }>`

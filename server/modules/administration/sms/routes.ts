@@ -4,17 +4,17 @@ import * as contract from '#contract/administration/sms'
 import { smsContent } from '#contract/administration/smsTemplates'
 import { assertTopOrganisation } from '#modules/directory/organisations'
 import {
-  attempt,
-  cannot,
+  rateLimit,
+  domainError,
   type Context,
   DomainError,
   done,
   handle,
-  type Handled,
+  type RouteHandler,
   handleInSteps,
   type Services,
   sql,
-  type Within,
+  type RunInTransaction,
 } from '#platform'
 import { defaultTimeoutMs } from './gateway.ts'
 import { resolveLink } from './links.ts'
@@ -39,13 +39,13 @@ async function getOverview(ctx: Context, services: Services): Promise<ReturnsOf<
 }
 
 /** Sends a code that opens nothing, since the code template is the one that every installation has registered. */
-async function sendTest(services: Services, phone: string, within: Within): Promise<ReturnsOf<typeof contract.sendTestSms>> {
+async function sendTest(services: Services, phone: string, within: RunInTransaction): Promise<ReturnsOf<typeof contract.sendTestSms>> {
   const { secrets, outgoing, demo } = services
   const id = randomUUID()
   await within(async (ctx) => {
     const settings = await findSettings(ctx, services)
-    if (settings === undefined) throw cannot('SMS_NOT_CONFIGURED', '请先保存短信设置。', 'Save the SMS settings first.')
-    await attempt(ctx, 'sms test', secrets.passing('account', ctx.account.id), testsAnHour, 3600)
+    if (settings === undefined) throw domainError('SMS_NOT_CONFIGURED', '请先保存短信设置。', 'Save the SMS settings first.')
+    await rateLimit(ctx, 'sms test', secrets.passing('account', ctx.account.id), testsAnHour, 3600)
     ctx.audit({ operation: contract.sendTestSms.id, county: ctx.post.node.county, subjectId: null, rows: 1 })
     if (demo) await recordTry(ctx, secrets, { id, phone, template: 'TEST', provider: settings.provider, result: { reason: 'demo' } })
   })
@@ -57,13 +57,17 @@ async function sendTest(services: Services, phone: string, within: Within): Prom
 }
 
 const reportUnavailable = () =>
-  cannot(
+  domainError(
     'SMS_REPORT_UNAVAILABLE',
     '未能查到回执：服务商不支持、已更换，或已超过查询期限。请到服务商控制台查询。',
     'No delivery report: the provider offers none, was changed, or no longer keeps it. Look in the provider’s console.',
   )
 
-async function checkDelivery(services: Services, id: string, within: Within): Promise<ReturnsOf<typeof contract.checkSmsDelivery>> {
+async function checkDelivery(
+  services: Services,
+  id: string,
+  within: RunInTransaction,
+): Promise<ReturnsOf<typeof contract.checkSmsDelivery>> {
   const { secrets, demo } = services
   const [row, settings] = await within(
     async (ctx) =>
@@ -92,7 +96,7 @@ async function checkDelivery(services: Services, id: string, within: Within): Pr
   })
 }
 
-export const routes = (services: Services): Handled[] => [
+export const routes = (services: Services): RouteHandler[] => [
   handle(contract.getSmsSettings, (ctx, { node }) => {
     assertTopOrganisation(node)
     return getOverview(ctx, services)

@@ -3,7 +3,18 @@ import { randomUUID } from 'node:crypto'
 import type { BodyOf } from '#contract/operation'
 import { holds, roleNames } from '#contract/roles'
 import { type putSmsSettings, smsProviders } from '#contract/administration/sms'
-import { type Context, DomainError, type FieldProblem, holdersOf, type Node, put, type Sentence, type Services, sql, tell } from '#platform'
+import {
+  type Context,
+  DomainError,
+  type FieldProblem,
+  holdersOf,
+  type Node,
+  put,
+  type LocalizedText,
+  type Services,
+  sql,
+  notifyAll,
+} from '#platform'
 import { findEndpointProblem } from './endpoint.ts'
 import { providers } from './providers/index.ts'
 import type { Settings } from './providers/provider.ts'
@@ -31,7 +42,7 @@ export async function storeSettings(ctx: Context, { secrets }: Keys, settings: S
 function listProblems(settings: Settings): FieldProblem[] {
   const { required, needsTemplates } = providers[settings.provider]
   const missing = { zh: '所选服务商需要填写此项。', en: 'This provider needs this field.' }
-  const problems: Record<string, Sentence | undefined> = {
+  const problems: Record<string, LocalizedText | undefined> = {
     endpoint: findEndpointProblem(settings.endpoint),
     ...Object.fromEntries(required.filter((field) => settings[field] === '').map((field) => [field, missing])),
   }
@@ -44,11 +55,11 @@ function listProblems(settings: Settings): FieldProblem[] {
 }
 
 /** The holder of the gateway can read sign-in codes, so no change goes unnoticed: it is audited, and the other guardians are notified. */
-async function announceChange(ctx: Context, top: Node, operation: string, change: Sentence): Promise<void> {
+async function announceChange(ctx: Context, top: Node, operation: string, change: LocalizedText): Promise<void> {
   ctx.audit({ operation, county: top.county, subjectId: top.id, rows: 1 })
   const guardians = await holdersOf(ctx, top.id, [...roleNames.filter((role) => holds(role, 'manage:installation', true)), 'AUDITOR'])
   const { id, name } = ctx.account
-  await tell(
+  await notifyAll(
     ctx,
     guardians.filter((accountId) => accountId !== id),
     {

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { type IncomingMessage, request } from 'node:http'
 import { connect, isIP, type LookupFunction, type Socket } from 'node:net'
 import { connect as connectTls } from 'node:tls'
-import { outsideTransactions } from '#platform'
+import { assertNoTransaction } from '#platform'
 import { hostOf, isForbiddenAddress } from './endpoint.ts'
 import type { Reason } from './reasons.ts'
 
@@ -64,7 +64,7 @@ export async function post(
   certificateSha256: string,
   timeoutMs: number,
 ): Promise<ProviderResponse> {
-  outsideTransactions('a request to the SMS provider')
+  assertNoTransaction('a request to the SMS provider')
   const socket = await openSocket(url, certificateSha256, AbortSignal.timeout(timeoutMs))
   try {
     const sent = request({

@@ -1,8 +1,8 @@
 /** Findings 认定: what people say of an indicator, each with a reason that the unit reads. */
 import type { BodyOf } from '#contract/operation'
 import type { putFinding } from '#contract/appraisal/results'
-import { cannot, type Context, insert, isOneOf, type RawBuilder, Scope, sentAgain, sql, wrong } from '#platform'
-import { type Finding, inPoints } from '#rules'
+import { domainError, type Context, insert, isOneOf, type RawBuilder, Scope, checkIdempotency, sql, validationError } from '#platform'
+import { type Finding, formatPoints } from '#rules'
 import type { Sitting } from './sessions/lifecycle.ts'
 import { type Assessment, officeOf, type Session } from './read.ts'
 
@@ -32,7 +32,7 @@ export function belongsTo({ path }: Session): RawBuilder<boolean> {
 /** @throws DomainError SAME_PERSON */
 export async function refuseOwnUnit(ctx: Context, session: Session): Promise<void> {
   if ((await ctx.find(sql`select from platform.account a where a.id = ${ctx.account.id} and ${belongsTo(session)}`)) === undefined) return
-  throw cannot(
+  throw domainError(
     'SAME_PERSON',
     `您是${session.unitName}的人，这一步须由另一个人办理。`,
     `You belong to ${session.unitName}; another person takes this step.`,
@@ -42,8 +42,9 @@ export async function refuseOwnUnit(ctx: Context, session: Session): Promise<voi
 /** @throws DomainError WRONG_STATE */
 export function mustBeUnderWay({ state }: Assessment): void {
   if (state === 'CLOSED')
-    throw cannot('WRONG_STATE', '这次考核已经结束，结果不能再改。', 'This assessment is closed, and no result changes any more.')
-  if (state !== 'BEGUN') throw cannot('WRONG_STATE', '第一场考核会开始以后才能办理。', 'This is done once the first session has begun.')
+    throw domainError('WRONG_STATE', '这次考核已经结束，结果不能再改。', 'This assessment is closed, and no result changes any more.')
+  if (state !== 'BEGUN')
+    throw domainError('WRONG_STATE', '第一场考核会开始以后才能办理。', 'This is done once the first session has begun.')
 }
 
 /** @throws DomainError INVALID, WRONG_STATE, SAME_PERSON, ID_TAKEN */
@@ -51,18 +52,19 @@ export async function find(ctx: Context, sitting: Sitting, id: string, body: Bod
   const { session, assessment } = sitting
   const before = await ctx.find(sql<typeof body & { sessionId: string }>`
     select session_id, code, value, reason from assessments.finding where county = ${session.county} and id = ${id}`)
-  if (sentAgain(before, { sessionId: session.id, ...body }, {}) !== undefined) return
+  if (checkIdempotency(before, { sessionId: session.id, ...body }, {}) !== undefined) return
   mustBeUnderWay(assessment)
   await refuseOwnUnit(ctx, session)
   const { kind = 'GROUP', weight = 0, formula } = assessment.scheme.indicators.find(({ code }) => code === body.code) ?? {}
   if (!['DEDUCTION', 'BONUS', 'VETO'].includes(kind) || formula !== undefined) {
     const en = 'Only a deduction, a bonus or a veto without a formula is found; the rest comes from records and from the panel.'
-    throw wrong('INVALID', 'body.code', '只能认定没有公式的扣分项、加分项和一票否决，其余按记录或由专家评分。', en)
+    throw validationError('INVALID', 'body.code', '只能认定没有公式的扣分项、加分项和一票否决，其余按记录或由专家评分。', en)
   }
-  if (kind === 'VETO' && body.value > 1) throw wrong('INVALID', 'body.value', '一票否决只有“有”和“没有”。', 'A veto holds or does not.')
+  if (kind === 'VETO' && body.value > 1)
+    throw validationError('INVALID', 'body.value', '一票否决只有“有”和“没有”。', 'A veto holds or does not.')
   if (kind !== 'VETO' && body.value > weight)
-    throw wrong('INVALID', 'body.value', `这一项最多${inPoints(weight)}分。`, `This one is ${inPoints(weight)} at most.`)
+    throw validationError('INVALID', 'body.value', `这一项最多${formatPoints(weight)}分。`, `This one is ${formatPoints(weight)} at most.`)
   if ((await findingsOf(ctx, session)).some(({ code, byAppeal }) => code === body.code && byAppeal))
-    throw cannot('WRONG_STATE', '这一项已经过申诉复核，不能再改。', 'This line was decided on appeal, and stays so.')
+    throw domainError('WRONG_STATE', '这一项已经过申诉复核，不能再改。', 'This line was decided on appeal, and stays so.')
   await addFinding(ctx, sitting, id, { ...body, byAppeal: false })
 }

@@ -1,5 +1,5 @@
 /** Assessments 年终考核: a scheme, panels, sessions by video, results. */
-import { consequences } from '#modules/core/cases'
+import { stepHooks } from '#modules/core/cases'
 import { followingMoves } from '#modules/directory/organisations'
 import { provideCalendarEntries } from '#modules/portal/papers'
 import type { Module } from '#platform'
@@ -39,8 +39,8 @@ export const assessments: Module = {
   provides() {
     provideCalendarEntries(calendarEntries)
     roomKinds.set('session', ofSessions)
-    consequences.set('assessment-appeal', ofAppeals)
-    consequences.set('assessment-mending', ofMending)
+    stepHooks.set('assessment-appeal', ofAppeals)
+    stepHooks.set('assessment-mending', ofMending)
   },
   jobs: () => [remindJob],
   projections: [followingMoves('assessments', withPath)],

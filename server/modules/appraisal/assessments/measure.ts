@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { Scheme } from '#contract/appraisal/assessments'
 import { type FactQuery, type FactRows, factsIn, type UnitStanding } from '#contract/appraisal/facts'
-import { type Context, wrong, wrongCursor } from '#platform'
+import { type Context, validationError, invalidCursor } from '#platform'
 import { fullMarks, type Measured, reckon } from '#rules'
 import { recordsOf } from './facts.ts'
 import { compile, type Figures, Mistake } from './scheme/formula.ts'
@@ -58,9 +58,9 @@ export async function listFactRows(
   { path }: Session,
   { fact, cursor = '0', limit }: z.output<typeof FactQuery>,
 ): Promise<z.output<typeof FactRows>> {
-  if (!/^\d{1,7}$/.test(cursor)) throw wrongCursor()
+  if (!/^\d{1,7}$/.test(cursor)) throw invalidCursor()
   if (!factsOf(scheme).includes(fact))
-    throw wrong('INVALID', 'query.fact', '这个方案不看这项记录。', 'This scheme does not read that fact.')
+    throw validationError('INVALID', 'query.fact', '这个方案不看这项记录。', 'This scheme does not read that fact.')
   const rows = (await recordsOf(ctx, path, year)(fact)).toSorted((a, b) => Number(b.lacks) - Number(a.lacks) || a.day.localeCompare(b.day))
   const end = Number(cursor) + limit
   const items = rows.slice(Number(cursor), end).map(({ kinds: _kinds, ...row }) => row)

@@ -4,7 +4,7 @@ import type { Assessment as Shown, sessionStates } from '#contract/appraisal/ass
 import { holds, roleNames } from '#contract/roles'
 import type { Sample } from '#contract/appraisal/sessions'
 import { type Context, DomainError, type Node, sql } from '#platform'
-import { type Marks, type Measured, type When, yearEnd } from '#rules'
+import { type Marks, type Measured, type RuleContext, yearEnd } from '#rules'
 
 export type Assessment = z.output<typeof Shown> & { county: string; path: string }
 
@@ -48,7 +48,7 @@ interface Holding {
 const held = ({ lock }: Holding) => (lock === true ? sql`for no key update` : sql``)
 
 /** The rules are read as on the last day of the year that is assessed, where the assessing organisation is. */
-export const whenOf = ({ year, county }: Assessment): When => ({ on: yearEnd(year), at: county })
+export const whenOf = ({ year, county }: Assessment): RuleContext => ({ on: yearEnd(year), at: county })
 
 /** @param office the organisation that assesses @throws DomainError NOT_FOUND */
 export const getAssessment = (ctx: Context, office: Pick<Node, 'county' | 'id'>, id: string, holding: Holding = {}): Promise<Assessment> =>

@@ -11,8 +11,8 @@ import { getCase, listOpenable, openCase, takeStep } from '#contract/core/cases'
 import { listNotifications } from '#contract/portal/notifications'
 import * as contract from '#contract/appraisal/results'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
-import { holdersOf, inNameOf, insert, setClock, sql, transact } from '#platform'
+import { type TestApp, createTestApp, type Person } from '#test-app'
+import { holdersOf, onBehalfOf, insert, setClock, sql, transact } from '#platform'
 import { plantAssessment, tablesShownIn } from '../../../test/assessment.ts'
 import { holdThemeDay } from '../../../test/gathering.ts'
 import { readPdf } from '../../../test/pdf.ts'
@@ -47,7 +47,7 @@ const scheme: z.output<typeof Scheme> = {
   caps: { deductions: 1000, bonus: 200 },
 }
 
-let home: OpenTestHouse
+let testApp: TestApp
 /** Of the county: who finds, who tells, who also sat in the panel, who is a member of the first unit, and who had no hand in anything. */
 let finder: Person, teller: Person, sitter: Person, fellow: Person, other: Person
 let secretary: Person, recorder: Person, second: Person, town: Person, expert: Person
@@ -57,17 +57,17 @@ const sessions = { first: '', second: '', third: '' }
 const units = { first: '甲村党支部', second: '乙村党支部', third: '甲镇党委' }
 type Unit = keyof typeof units
 const atOffice = (unit: Unit) => ({ organisationId: office.organisationId, sessionId: sessions[unit] })
-const atUnit = (unit: Unit) => ({ organisationId: home.node(units[unit]).id, sessionId: sessions[unit] })
+const atUnit = (unit: Unit) => ({ organisationId: testApp.node(units[unit]).id, sessionId: sessions[unit] })
 const own = () => secretary.call(contract.getOwnResult, { params: atUnit('first') })
 const tasksOf = async (who: Person, kind: string) => (await who.call(listMyTasks)).items.filter((task) => task.kind.startsWith(kind))
 const titlesOf = async (who: Person, kind: string) => (await tasksOf(who, kind)).map(({ title }) => title.zh)
 const setState = (unit: Unit, state: string) =>
-  home.inside((ctx) => ctx.query(sql`update assessments.session set state = ${state} where id = ${sessions[unit]}`))
+  testApp.inside((ctx) => ctx.query(sql`update assessments.session set state = ${state} where id = ${sessions[unit]}`))
 
 async function plantSession(assessmentId: string, unit: Unit, areaCode: string): Promise<string> {
-  const [{ county }, { id: unitId, name: unitName, path }, id] = [home.node('甲县委'), home.node(units[unit]), randomUUID()]
+  const [{ county }, { id: unitId, name: unitName, path }, id] = [testApp.node('甲县委'), testApp.node(units[unit]), randomUUID()]
   const seats = experts.map((accountId, n) => ({ county, sessionId: id, accountId, path, name: `专家${n + 1}`, chairs: n === 0 }))
-  await home.inside(async (ctx) => {
+  await testApp.inside(async (ctx) => {
     await ctx.query(insert('assessments.session', { county, id, assessmentId, unitId, unitName, areaCode, path }))
     await ctx.query(insert('assessments.seat', seats))
   })
@@ -75,10 +75,10 @@ async function plantSession(assessmentId: string, unit: Unit, areaCode: string):
 }
 
 async function settle(unit: Unit, measured: object, marks: readonly number[]): Promise<void> {
-  const { county, path } = home.node('甲县委')
+  const { county, path } = testApp.node('甲县委')
   const of = { county, sessionId: sessions[unit], path, turn: 1, reasons: { 2: '只给专家组看的话' } }
   const scores = marks.map((mark, n) => ({ ...of, id: randomUUID(), accountId: experts[n], marks: { 2: mark } }))
-  await home.inside(async (ctx) => {
+  await testApp.inside(async (ctx) => {
     await ctx.query(insert('assessments.score', scores))
     await ctx.query(
       sql`update assessments.session set state = 'SETTLED', measured = ${JSON.stringify(measured)} where id = ${sessions[unit]}`,
@@ -89,9 +89,9 @@ async function settle(unit: Unit, measured: object, marks: readonly number[]): P
 beforeAll(async () => {
   // A Monday, with no holiday for a month.
   setClock('2026-03-02T10:00:00+08:00')
-  home = await openTestHouse()
-  const [head = '', keeper = '', member = '', specialist = ''] = await home.addMembers(units.first, 4)
-  const inOffice = (name: string, more = {}) => home.signIn('ORG_DEPARTMENT', '甲县委', { name, ...more })
+  testApp = await createTestApp()
+  const [head = '', keeper = '', member = '', specialist = ''] = await testApp.addMembers(units.first, 4)
+  const inOffice = (name: string, more = {}) => testApp.signIn('ORG_DEPARTMENT', '甲县委', { name, ...more })
   ;[finder, teller, sitter, other] = [
     await inOffice('何认定'),
     await inOffice('范反馈'),
@@ -99,26 +99,26 @@ beforeAll(async () => {
     await inOffice('傅复核'),
   ]
   fellow = await inOffice('本单位', { memberId: member })
-  secretary = await home.signIn('BRANCH_SECRETARY', units.first, { name: '李阿普', memberId: head })
-  recorder = await home.signIn('RECORDER', units.first, { name: '白云芬', memberId: keeper })
-  second = await home.signIn('BRANCH_SECRETARY', units.second, { name: '罗志明' })
-  town = await home.signIn('COMMITTEE_ADMIN', units.third, { name: '周丽萍' })
-  expert = await home.signIn('EXPERT', '甲县委', { name: '专家1', memberId: specialist })
+  secretary = await testApp.signIn('BRANCH_SECRETARY', units.first, { name: '李阿普', memberId: head })
+  recorder = await testApp.signIn('RECORDER', units.first, { name: '白云芬', memberId: keeper })
+  second = await testApp.signIn('BRANCH_SECRETARY', units.second, { name: '罗志明' })
+  town = await testApp.signIn('COMMITTEE_ADMIN', units.third, { name: '周丽萍' })
+  expert = await testApp.signIn('EXPERT', '甲县委', { name: '专家1', memberId: specialist })
   experts = [expert.accountId, sitter.accountId, randomUUID(), randomUUID(), randomUUID()]
-  const planted = await home.inside(async (ctx) => {
-    const first = await plantAssessment(ctx, home.node('甲县委'), home.node(units.first), experts, scheme)
+  const planted = await testApp.inside(async (ctx) => {
+    const first = await plantAssessment(ctx, testApp.node('甲县委'), testApp.node(units.first), experts, scheme)
     await ctx.query(sql`update assessments.assessment set state = 'BEGUN', title = '2025年度考核'`)
     await ctx.query(sql`update assessments.expert set post_id = ${expert.postId} where account_id = ${expert.accountId}`)
     return first
   })
-  office = { organisationId: home.node('甲县委').id, assessmentId: planted.assessmentId }
+  office = { organisationId: testApp.node('甲县委').id, assessmentId: planted.assessmentId }
   sessions.first = planted.sessionId
   sessions.second = await plantSession(office.assessmentId, 'second', '532530101000')
   sessions.third = await plantSession(office.assessmentId, 'third', '532530102000')
   await settle('first', { '1.1': 9166, '1.2': 10_000 }, [7013, 8022, 8531, 9100, 9917])
   await settle('second', { '1.1': 10_000, '1.2': null }, [9600, 9700, 9801, 9801])
 })
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 describe('findings', () => {
   const sent = (code: string, value: number, findingId = randomUUID()) => ({
@@ -214,9 +214,9 @@ describe('telling', () => {
   })
 
   test('cannot be changed or removed by anything that answers a request', async () => {
-    const post = { id: teller.postId, role: 'ORG_DEPARTMENT' as const, node: home.node('甲县委'), from: '2026-01-01', until: null }
-    const changed = await transact(home.house.pool, (outer) =>
-      outer.as(inNameOf({ id: teller.accountId }, post), async (ctx) => [
+    const post = { id: teller.postId, role: 'ORG_DEPARTMENT' as const, node: testApp.node('甲县委'), from: '2026-01-01', until: null }
+    const changed = await transact(testApp.app.pool, (outer) =>
+      outer.as(onBehalfOf({ id: teller.accountId }, post), async (ctx) => [
         (await ctx.query(sql`select from assessments.result`)).length,
         (await ctx.query(sql`update assessments.result set by_name = '' returning 1`)).length,
         (await ctx.query(sql`delete from assessments.finding returning 1`)).length,
@@ -250,7 +250,7 @@ describe('an appeal', () => {
       expect(await titlesOf(who, 'cases.handle')).toEqual([])
       expect(await who.refusal(takeStep, step)).toMatchObject({ status: 404 })
     }
-    const late = await home.signIn('ORG_DEPARTMENT', '甲县委', { name: '后来人' })
+    const late = await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '后来人' })
     await makeFinding(late, atOffice('first'), '4', 0, '查无表彰')
     expect(await late.refusal(takeStep, step)).toMatchObject({ code: 'SAME_PERSON' })
   })
@@ -277,15 +277,15 @@ describe('an appeal', () => {
   })
 
   test('goes to the superior where everybody in the office had a hand in it; there a veto is lifted', async () => {
-    const above = await home.signIn('ORG_DEPARTMENT', '省委', { name: '省里人' })
-    const holders = await home.inside((ctx) => holdersOf(ctx, office.organisationId, ['ORG_DEPARTMENT']))
-    const { county } = home.node('甲县委')
-    const seat = { county, sessionId: sessions.second, path: home.node(units.second).path, name: '专家' }
+    const above = await testApp.signIn('ORG_DEPARTMENT', '省委', { name: '省里人' })
+    const holders = await testApp.inside((ctx) => holdersOf(ctx, office.organisationId, ['ORG_DEPARTMENT']))
+    const { county } = testApp.node('甲县委')
+    const seat = { county, sessionId: sessions.second, path: testApp.node(units.second).path, name: '专家' }
     const seats = holders.filter((id) => !experts.includes(id)).map((accountId) => ({ ...seat, accountId }))
-    await home.inside((ctx) => ctx.query(insert('assessments.seat', seats)))
+    await testApp.inside((ctx) => ctx.query(insert('assessments.seat', seats)))
     const { id, waitsFor } = await appeal(second, atUnit('second'), '5', '事故与本单位无关')
     expect(waitsFor).toMatchObject([{ name: { zh: '省委' } }])
-    await decide(above, home.node('省委').id, id, 'lift', { reason: '调查报告认定无责任' })
+    await decide(above, testApp.node('省委').id, id, 'lift', { reason: '调查报告认定无责任' })
     await tellAll(teller, office)
     const { versions } = await second.call(contract.getOwnResult, { params: atUnit('second') })
     expect(versions.map(({ band }) => band)).toEqual(['GOOD', 'AVERAGE'])
@@ -299,7 +299,7 @@ describe('when an expert turns out to be the brother of the secretary', () => {
     expect(await tasksOf(secretary, 'assessments.read')).toEqual([])
     await expect(appeal(secretary, atUnit('first'), '2', '再想想')).rejects.toThrow('不能再申诉了')
     setClock('2026-03-04T10:00:00+08:00')
-    await home.inside((ctx) =>
+    await testApp.inside((ctx) =>
       ctx.query(
         sql`update assessments.seat set recused_at = ${ctx.now} where session_id = ${sessions.first} and account_id = ${experts[4]}`,
       ),
@@ -324,7 +324,7 @@ describe('what is to be put right', () => {
       ['1.1', 'OPEN', '按2026年的记录，做到了0%。'],
       ['2', 'OPEN', undefined],
     ])
-    await holdThemeDay(recorder, secretary, home.node(units.first))
+    await holdThemeDay(recorder, secretary, testApp.node(units.first))
     const caseId = (await own()).mending[1]?.caseId ?? ''
     const { organisationId } = atUnit('first')
     const { entries } = await secretary.call(getCase, { params: { organisationId, caseId } })
@@ -340,7 +340,7 @@ describe('what is to be put right', () => {
 
   test('is seen next year by the unit, the office and the panel', async () => {
     const id = randomUUID()
-    await home.inside((ctx) =>
+    await testApp.inside((ctx) =>
       ctx.query(sql`
         insert into assessments.assessment (county, id, organisation_id, organisation_name, path, year, title, state, scheme)
         select county, ${id}, organisation_id, organisation_name, path, 2026, '2026年度考核', 'PUBLISHED', scheme from assessments.assessment`),
@@ -350,7 +350,7 @@ describe('what is to be put right', () => {
     expect((await secretary.call(contract.getOwnResult, { params: { ...atUnit('first'), sessionId } })).lastYear).toEqual(items)
     expect((await teller.call(contract.getResult, { params: { ...atOffice('first'), sessionId } })).lastYear).toEqual(items)
     expect(await expert.call(contract.listLastYear, { params: { ...atOffice('first'), sessionId } })).toEqual({ items })
-    await home.inside(async (ctx) => {
+    await testApp.inside(async (ctx) => {
       await ctx.query(sql`delete from assessments.session where assessment_id = ${id}`)
       await ctx.query(sql`delete from assessments.assessment where id = ${id}`)
     })
@@ -383,19 +383,19 @@ describe('closing', () => {
     // It names who gave which mark.
     expect(await fellow.refusal(contract.getAssessmentArchive, { params: office })).toMatchObject({ code: 'SAME_PERSON' })
     await teller.call(contract.closeAssessment, { params: office, body: {} })
-    expect(await home.inside((ctx) => holdersOf(ctx, office.organisationId, ['EXPERT']))).toEqual([])
+    expect(await testApp.inside((ctx) => holdersOf(ctx, office.organisationId, ['EXPERT']))).toEqual([])
     await expect(makeFinding(finder, atOffice('first'), '4', 100, '补一个')).rejects.toThrow('已经结束')
     expect(await tasksOf(teller, 'assessments.')).toEqual([])
   })
 
   test('every version that was told is what other code counts from the raw rows', async () => {
-    const all = await home.inside((ctx) => recount(ctx))
+    const all = await testApp.inside((ctx) => recount(ctx))
     expect(all).toHaveLength(7)
     for (const { told, counted } of all) expect(told).toEqual(counted)
   })
 
   test('a unit is shown the rows of its result and no score; another is shown none', async () => {
-    const shown = async (name: string) => (await tablesShownIn(home, home.node(name).path)).join(' ')
+    const shown = async (name: string) => (await tablesShownIn(testApp, testApp.node(name).path)).join(' ')
     expect([await shown(units.first), await shown('丙村党支部')]).toEqual(['acceptance appeal finding mending result seat session', ''])
   })
 
@@ -409,7 +409,7 @@ describe('closing', () => {
   })
 
   test('one changed byte in any file of it is found, and so is whoever signs it anew', () => {
-    const { signers } = home.house.services.secrets
+    const { signers } = testApp.app.services.secrets
     expect(faultsOfArchive(files, signers)).toEqual([])
     for (const [name, content] of files) {
       const changed = Buffer.from(content)

@@ -9,33 +9,33 @@ import * as contract from '#contract/appraisal/sessions'
 import { endRoom, enterRoom, getGrant } from '#contract/core/rooms'
 import { putAct } from '#contract/portal/sync'
 import { listMyTasks } from '#contract/portal/tasks'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
-import { doPortion, insert, setClock, sql } from '#platform'
-import { Dice, dayOf } from '#rules'
+import { createTestApp, type TestApp, type Person } from '#test-app'
+import { runJobBatch, insert, setClock, sql } from '#platform'
+import { SeededRandom, dayOf } from '#rules'
 import { plainScheme, plantAssessment, tablesShownIn, walledTables } from '../../../test/assessment.ts'
 import { holdThemeDay } from '../../../test/gathering.ts'
 import { enter } from '../../../test/rooms.ts'
 import { type At, giveAllMarks, holdSession, settleMarks, takeSessionStep } from '../../../test/session.ts'
 import { panelChanged } from './sessions/lifecycle.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let office: Person, secretary: Person
 let chair: Person, second: Person, third: Person, fourth: Person, fifth: Person
 let year = 2000
 
 beforeAll(async () => {
-  home = await openTestHouse()
-  const expert = () => home.signIn('EXPERT', '甲镇党委')
+  testApp = await createTestApp()
+  const expert = () => testApp.signIn('EXPERT', '甲镇党委')
   ;[chair, second, third, fourth, fifth] = [await expert(), await expert(), await expert(), await expert(), await expert()]
-  office = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
-  secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
+  office = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
 })
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 /** An assessment of a year of its own, with one session whose time has come. */
 async function plant(experts: readonly Person[], scheme = plainScheme) {
-  const [by, unit] = [home.node('甲镇党委'), home.node('甲村党支部')]
-  const { assessmentId, sessionId } = await home.inside(async (ctx) => {
+  const [by, unit] = [testApp.node('甲镇党委'), testApp.node('甲村党支部')]
+  const { assessmentId, sessionId } = await testApp.inside(async (ctx) => {
     const accounts = experts.map(({ accountId }) => accountId)
     await ctx.query(sql`update assessments.assessment set year = ${(year += 1)} where year = 2025`)
     return plantAssessment(ctx, by, unit, accounts, scheme)
@@ -58,14 +58,14 @@ const tasksOf = async (person: Person, { sessionId }: At) =>
   (await person.call(listMyTasks)).items.filter(({ key }) => key.startsWith(`session:${sessionId}`)).map(({ kind }) => kind.split('.')[1])
 const inMinutes = (minutes: number) => new Date(Date.now() + minutes * 60_000)
 const ofUnitAtOffice = async () =>
-  home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '本单位', memberId: (await home.addMembers('甲村党支部', 1))[0] ?? '' })
+  testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '本单位', memberId: (await testApp.addMembers('甲村党支部', 1))[0] ?? '' })
 const both = (mark: number) => ({ marks: { 1: mark, 2: mark } })
 
 test('evidence opens only to a seat while the assessment is open, the unit sees who opened what, and the sample is drawn once', async () => {
-  const [unit, other] = [home.node('甲村党支部'), home.node('乙村党支部')]
+  const [unit, other] = [testApp.node('甲村党支部'), testApp.node('乙村党支部')]
   const hold = async (branch: typeof unit) =>
-    (await holdThemeDay(await home.signIn('RECORDER', branch), await home.signIn('BRANCH_SECRETARY', branch), branch)).gatheringId
-  await Promise.all([home.addMembers(unit, 3), home.addMembers(other, 3)])
+    (await holdThemeDay(await testApp.signIn('RECORDER', branch), await testApp.signIn('BRANCH_SECRETARY', branch), branch)).gatheringId
+  await Promise.all([testApp.addMembers(unit, 3), testApp.addMembers(other, 3)])
   const [held, foreign] = [[await hold(unit), await hold(unit), await hold(unit), await hold(unit)].toSorted(), await hold(other)]
   const fileId = randomUUID()
   const picture = await sharp({ create: { width: 8, height: 8, channels: 3, background: 'green' } })
@@ -78,9 +78,9 @@ test('evidence opens only to a seat while the assessment is open, the unit sees 
     indicators: [...plainScheme.indicators, counted],
   })
   const set = (to: ReturnType<typeof insert>) =>
-    home.inside((ctx) => ctx.query(sql`update assessments.assessment set ${to} where id = ${ofOffice.assessmentId}`))
+    testApp.inside((ctx) => ctx.query(sql`update assessments.assessment set ${to} where id = ${ofOffice.assessmentId}`))
   await set(sql`year = ${Number(dayOf(new Date()).slice(0, 4))}`)
-  await home.inside((ctx) => ctx.query(sql`update meetings.gathering set file_ids = ${[fileId]} where id = ${held[0]}`))
+  await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set file_ids = ${[fileId]} where id = ${held[0]}`))
   await takeSessionStep(chair, params, 'BEGIN')
   await hold(unit)
   expect(await second.call(contract.getEvidence, { params })).toMatchObject({ isFrozen: true, measured: { gatherings: 4 } })
@@ -111,7 +111,7 @@ test('evidence opens only to a seat while the assessment is open, the unit sees 
   await chair.call(contract.drawSessionSample, { params, body: {} })
   expect((await secretary.call(contract.getOwnSession, { params: ofUnit })).sample).toEqual(sample)
   const { items } = await chair.call(contract.listEvidenceRows, { params, query: { fact: 'gatherings' } })
-  const again = new Dice(sample?.seed ?? '').shuffled(items.flatMap(({ gatheringIds = [] }) => gatheringIds).toSorted()).slice(0, 3)
+  const again = new SeededRandom(sample?.seed ?? '').shuffled(items.flatMap(({ gatheringIds = [] }) => gatheringIds).toSorted()).slice(0, 3)
   expect(sample?.rows.flatMap(({ gatheringIds }) => gatheringIds)).toEqual(again)
   await third.call(contract.getEvidenceRecord, { params, query: { gatheringId: again[0] ?? '' } })
 
@@ -124,9 +124,9 @@ test('the video is for the panel, the unit and the office while the session last
   const entering = { params: { roomId: params.sessionId }, body: { watches: false } }
   const strangers = [
     fourth,
-    await home.signIn('BRANCH_SECRETARY', '乙村党支部'),
-    await home.signIn('MEMBER', '甲村党支部'),
-    await home.signIn('ORG_DEPARTMENT', '甲县委'),
+    await testApp.signIn('BRANCH_SECRETARY', '乙村党支部'),
+    await testApp.signIn('MEMBER', '甲村党支部'),
+    await testApp.signIn('ORG_DEPARTMENT', '甲县委'),
   ]
   await takeSessionStep(chair, params, 'BEGIN')
   const answers = await Promise.all([chair, secretary, office, ...strangers].map((person) => person.ask(enterRoom, entering)))
@@ -141,11 +141,11 @@ test('the video is for the panel, the unit and the office while the session last
     body: { ground: 'KIN' },
   })
   expect(await third.refusal(getGrant, { params: { seatId }, secret: key })).toMatchObject({ code: 'REMOVED' })
-  const origin = await home.house.app.listen({ port: 0, host: '127.0.0.1' })
+  const origin = await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
   const sittings = await Promise.all([chair, secretary, office].map(async (person) => (await enter(person, params.sessionId)).sit(origin)))
-  const present = async () => (await home.house.services.video.list()).find(({ room }) => room === params.sessionId)?.present
+  const present = async () => (await testApp.app.services.video.list()).find(({ room }) => room === params.sessionId)?.present
   await expect.poll(present, { timeout: 10_000 }).toHaveLength(3)
-  for (const job of home.house.jobs) if (job.name === 'rooms.putOutLapsed') await doPortion(home.house.jobsPool, job)
+  for (const job of testApp.app.jobs) if (job.name === 'rooms.putOutLapsed') await runJobBatch(testApp.app.jobsPool, job)
   await takeSessionStep(chair, params, 'END')
   await expect.poll(() => sittings.map(({ ending }) => ending), { timeout: 10_000 }).toEqual(['closed', 'closed', 'closed'])
   expect(await secretary.refusal(enterRoom, entering)).toMatchObject({ code: 'ROOM_ENDED' })
@@ -154,7 +154,7 @@ test('the video is for the panel, the unit and the office while the session last
 test('the chair begins on its day, another expert once its time has come, and nobody without a seat', async () => {
   const { params } = await plant([chair, second, third])
   const startAt = (at: Date) =>
-    home.inside((ctx) => ctx.query(sql`update assessments.session set starts_at = ${at} where id = ${params.sessionId}`))
+    testApp.inside((ctx) => ctx.query(sql`update assessments.session set starts_at = ${at} where id = ${params.sessionId}`))
   await startAt(inMinutes(1500))
   expect(await refusedStep(chair, params, 'BEGIN')).toBe('TOO_EARLY')
   await startAt(inMinutes(1))
@@ -178,7 +178,7 @@ test('a line drops in the middle: the time lost does not count, and the unit fol
   await chair.call(contract.putSessionItem, { params, body: { code: '2' } })
   expect(await secretary.call(contract.getOwnSession, { params: ofUnit })).toMatchObject({ state: 'HOLDING', item: '2' })
   expect(await tasksOf(secretary, params)).toEqual(['join'])
-  const rung = await home.inside((ctx) => ctx.query(sql`select account_id from rooms.ring where room_id = ${params.sessionId}`))
+  const rung = await testApp.inside((ctx) => ctx.query(sql`select account_id from rooms.ring where room_id = ${params.sessionId}`))
   expect(rung).toContainEqual({ accountId: secretary.accountId })
   setClock(inMinutes(10))
   const interruption = { params: { ...params, stepId: randomUUID() }, body: { kind: 'INTERRUPT', reason: '停电' } } as const
@@ -219,7 +219,7 @@ test('nobody sees a mark or a note of another, nor anything computed from it, be
 test('a laptop dies: the pad goes on from another device; marks given without a line arrive once and never change', async () => {
   const { params } = await ended([chair, second, third])
   await second.call(contract.putPad, { params, body: { marks: { 1: 8800, 2: 100 }, reasons: { 1: '扎实' } } })
-  const phone = await second.elsewhere(home.house)
+  const phone = await second.elsewhere(testApp.app)
   await phone.call(contract.putPad, { params, body: { marks: { 2: null }, reasons: {} } })
   expect((await seen(phone, params)).own).toEqual({ marks: { 1: 8800 }, reasons: { 1: '扎实' } })
   const refused = async (body: { marks: Record<string, number> }) => {
@@ -237,7 +237,7 @@ test('a laptop dies: the pad goes on from another device; marks given without a 
   expect(await refused(both(9000))).toBe('ALREADY_GIVEN ')
   const early = { params: { ...params, changeId: randomUUID() }, body: { code: '1', mark: 9000, reason: '再想想' } }
   expect(await phone.refusal(contract.calibrateMark, early)).toMatchObject({ code: 'WRONG_STATE' })
-  const rows = await home.inside((ctx) => ctx.query(sql`select marks from assessments.score where session_id = ${params.sessionId}`))
+  const rows = await testApp.inside((ctx) => ctx.query(sql`select marks from assessments.score where session_id = ${params.sessionId}`))
   expect(rows).toEqual([both(8800)])
 })
 
@@ -291,9 +291,9 @@ test('the office hears whom the marks wait for, once it could go on', async () =
 })
 
 test('a session that was missed does not hide the next one of its experts', async () => {
-  const expert = await home.signIn('EXPERT', '甲镇党委')
+  const expert = await testApp.signIn('EXPERT', '甲镇党委')
   const [missed, next] = [await plant([expert]), await plant([expert])]
-  await home.inside((ctx) =>
+  await testApp.inside((ctx) =>
     ctx.query(sql`update assessments.session set starts_at = ${inMinutes(-100)} where id = ${missed.params.sessionId}`),
   )
   expect([await tasksOf(expert, missed.params), await tasksOf(expert, next.params)]).toEqual([['hold'], ['hold']])
@@ -303,7 +303,9 @@ test('the office hears of a session that stands still after its day: not ended, 
   const { params } = await plant([chair, second, third])
   await takeSessionStep(chair, params, 'BEGIN')
   expect(await tasksOf(office, params)).toEqual([])
-  await home.inside((ctx) => ctx.query(sql`update assessments.session set starts_at = ${inMinutes(-1500)} where id = ${params.sessionId}`))
+  await testApp.inside((ctx) =>
+    ctx.query(sql`update assessments.session set starts_at = ${inMinutes(-1500)} where id = ${params.sessionId}`),
+  )
   const said = async () =>
     (await office.call(listMyTasks)).items.filter(({ key }) => key.includes(params.sessionId)).map(({ title, note }) => title.zh + note.zh)
   const heard = [await said()]
@@ -320,10 +322,10 @@ test('the office hears of a session that stands still after its day: not ended, 
 test('a brother is found after settling: his marks go, and his replacement sees none before giving', async () => {
   const { params, ofOffice } = await plant([chair, second, third])
   await holdSession([chair, second, third], params)
-  const { county, path } = home.node('甲村党支部')
+  const { county, path } = testApp.node('甲村党支部')
   const { sessionId } = params
   const changePanel = (statement: ReturnType<typeof insert>) =>
-    home.inside(async (ctx) => {
+    testApp.inside(async (ctx) => {
       await ctx.query(statement)
       await panelChanged(ctx, { county, id: sessionId })
     })
@@ -335,7 +337,7 @@ test('a brother is found after settling: his marks go, and his replacement sees 
   await giveAllMarks(fourth, params, 8000)
   await settleMarks([chair, second, fourth], params)
   expect((await seen(chair, params)).calibration?.reckoning.total).toBe(8300)
-  const events = await home.inside((ctx) =>
+  const events = await testApp.inside((ctx) =>
     ctx.query(
       sql<{ type: string }>`select type from platform.event where subject_id = ${sessionId} and type ~ 'settled|reopened' order by type`,
     ),
@@ -345,8 +347,8 @@ test('a brother is found after settling: his marks go, and his replacement sees 
 
 /** Gives somebody another post. @returns them in it */
 async function alsoAs(person: Person, role: 'COMMITTEE_ADMIN' | 'RECORDER' | 'AUDITOR', place: string): Promise<Person> {
-  const { identity, forget } = home.house.services
-  const postId = await home.inside((ctx) => identity.putPost(ctx, { accountId: person.accountId, role, nodeId: home.node(place).id }))
+  const { identity, forget } = testApp.app.services
+  const postId = await testApp.inside((ctx) => identity.putPost(ctx, { accountId: person.accountId, role, nodeId: testApp.node(place).id }))
   forget()
   return person.as(postId)
 }
@@ -355,13 +357,13 @@ const about = ({ ofOffice }: Planted, { accountId }: Person) => ({ ...ofOffice, 
 const kin = (planted: Planted, expert: Person) =>
   ({ params: { ...about(planted, expert), unitId: planted.ofUnit.organisationId }, body: { ground: 'KIN' } }) as const
 const addToPool = ({ ofOffice: { assessmentId } }: Planted, { accountId }: Person) => {
-  const { county, path } = home.node('甲镇党委')
+  const { county, path } = testApp.node('甲镇党委')
   const row = { county, assessmentId, path, accountId, name: '替补', memberId: randomUUID(), postId: randomUUID() }
-  return home.inside((ctx) => ctx.query(insert('assessments.expert', row)))
+  return testApp.inside((ctx) => ctx.query(insert('assessments.expert', row)))
 }
 
 test('whoever works at the office and belongs to the unit, or sits in its panel, takes nobody out of it and reads no mark there', async () => {
-  const [fellow, sitter] = [await ofUnitAtOffice(), await home.signIn('EXPERT', '甲镇党委', { name: '兼专家' })]
+  const [fellow, sitter] = [await ofUnitAtOffice(), await testApp.signIn('EXPERT', '甲镇党委', { name: '兼专家' })]
   const planted = await ended([chair, second, third, sitter, fifth])
   const { params, ofOffice, missed } = planted
   const parties = [fellow, await alsoAs(sitter, 'COMMITTEE_ADMIN', '甲镇党委')]
@@ -382,9 +384,9 @@ test('whoever works at the office and belongs to the unit, or sits in its panel,
 test('marks that were given are dropped by their giver, or by two people of whom neither belongs to the unit', async () => {
   const planted = await plant([chair, second, third, fourth])
   await holdSession([chair, second, third, fourth], planted.params)
-  const [fellow, colleague] = [await ofUnitAtOffice(), await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '傅复核' })]
+  const [fellow, colleague] = [await ofUnitAtOffice(), await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '傅复核' })]
   const aside = async () => (await seen(chair, planted.params)).panel.filter(({ standing }) => standing === 'RECUSED').length
-  const asker = await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '何主任' })
+  const asker = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '何主任' })
   expect(await asker.refusal(putConflict, kin(planted, fourth))).toMatchObject({ code: 'AGREEMENT_NEEDED' })
   expect([await aside(), (await fellow.call(listAgreements)).others]).toEqual([0, []])
   const [asked] = (await colleague.call(listAgreements)).others
@@ -410,7 +412,7 @@ test('the seed of a replacement is made with the lot, and nobody is in it who co
 })
 
 test('an expert who has come to the unit since the draw gives it no marks; one who left and became an auditor gets no post again', async () => {
-  const [moved, auditor] = [await home.signIn('EXPERT', '甲镇党委'), await home.signIn('AUDITOR', '省委')]
+  const [moved, auditor] = [await testApp.signIn('EXPERT', '甲镇党委'), await testApp.signIn('AUDITOR', '省委')]
   const planted = await ended([chair, second, moved])
   await alsoAs(moved, 'RECORDER', '甲村党支部')
   expect(await moved.ask(contract.giveMarks, { params: planted.params, body: both(9900) })).toMatchObject({ body: { code: 'SAME_PERSON' } })
@@ -423,7 +425,7 @@ test('an expert who has come to the unit since the draw gives it no marks; one w
 test('every walled table shows nothing without a scope or to another unit, and the unit only what is said to it', async () => {
   const { ofOffice, params } = await ended([chair, second, third])
   await second.call(contract.putPad, { params, body: { marks: { 1: 8800 }, reasons: {} } })
-  const [{ county, path: ofAll }, { path }] = [home.node('甲镇党委'), home.node('甲村党支部')]
+  const [{ county, path: ofAll }, { path }] = [testApp.node('甲镇党委'), testApp.node('甲村党支部')]
   // What no session writes; results.test.ts and appraisal/appraisal.test.ts look at the rows that are really written.
   const [inAll, inUnit] = [
     { county, assessmentId: ofOffice.assessmentId },
@@ -443,20 +445,20 @@ test('every walled table shows nothing without a scope or to another unit, and t
     appeal: { ...inUnit, id, number: 1, code: '1', grounds: '', state: 'ASKED' },
     mending: { ...inUnit, id, code: '1', state: 'OPEN' },
   }
-  await home.inside(async (ctx) => {
+  await testApp.inside(async (ctx) => {
     for (const [table, row] of Object.entries(rows)) await ctx.query(insert(`assessments.${table}`, row))
   })
-  expect(await tablesShownIn(home, ofAll)).toEqual(walledTables.toSorted())
-  for (const scope of [undefined, '', home.node('乙村党支部').path, home.node('乙镇党委').path])
-    expect(await tablesShownIn(home, scope), String(scope)).toEqual([])
-  expect((await tablesShownIn(home, path)).join(' ')).toBe('acceptance appeal comment finding mending opening result seat session')
+  expect(await tablesShownIn(testApp, ofAll)).toEqual(walledTables.toSorted())
+  for (const scope of [undefined, '', testApp.node('乙村党支部').path, testApp.node('乙镇党委').path])
+    expect(await tablesShownIn(testApp, scope), String(scope)).toEqual([])
+  expect((await tablesShownIn(testApp, path)).join(' ')).toBe('acceptance appeal comment finding mending opening result seat session')
 })
 
 test('a unit that is merged away before its session is on the 今天 of no expert, and its session does not begin', async () => {
-  const expert = await home.signIn('EXPERT', '甲镇党委')
+  const expert = await testApp.signIn('EXPERT', '甲镇党委')
   const { params, ofUnit, ofOffice } = await plant([expert])
   const endOn = (day: string | null) =>
-    home.inside((ctx) => ctx.query(sql`update organisations.organisation set dissolved_on = ${day} where id = ${ofUnit.organisationId}`))
+    testApp.inside((ctx) => ctx.query(sql`update organisations.organisation set dissolved_on = ${day} where id = ${ofUnit.organisationId}`))
   await endOn(dayOf(new Date()))
   onTestFinished(async () => void (await endOn(null)))
   expect(await tasksOf(expert, params)).toEqual([])

@@ -3,11 +3,11 @@ import { assessmentStates, bands, sessionStates } from '#contract/appraisal/asse
 import { appealStates, mendingStates } from '#contract/appraisal/results'
 import { sessionSteps } from '#contract/appraisal/sessions'
 import { conflictGrounds, expertStates } from '#contract/appraisal/panels'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
 const byCounty = { placement: 'distributed', by: 'county' } as const
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   { table: 'assessments.assessment', ...byCounty, values: { state: assessmentStates }, open: 'no persons; read by the units below' },
   { table: 'assessments.session', ...byCounty, values: { state: sessionStates } },
   { table: 'assessments.expert', ...byCounty, values: { state: expertStates } },

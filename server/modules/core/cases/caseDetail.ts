@@ -1,7 +1,7 @@
 /** A case as it is read from its entries: its life, and the offices that stand on its sides. */
 import { findPlaces, type Office, officesFor, successorOf } from '#modules/directory/agencies'
 import { type Context, DomainError, type Node, type RawBuilder, type Services, sql } from '#platform'
-import { type Answers, type Carried, isChosen, isOffice, latestOf, type Life, partsOf, type Procedure } from '#procedures'
+import { type Answers, type CompiledCondition, isChosen, isOffice, latestOf, type Life, partsOf, type Procedure } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { openKey } from './storage/answers.ts'
 import { type EntryRow, type Kept, openKept, timeLines } from './storage/packed.ts'
@@ -26,8 +26,8 @@ export interface Stored {
 
 export type { EntryRow }
 
-export interface Whole extends Stored {
-  defined: Procedure<Carried>
+export interface CaseDetail extends Stored {
+  defined: Procedure<CompiledCondition>
   key: Buffer | undefined
   rows: readonly EntryRow[]
   life: Life
@@ -36,14 +36,14 @@ export interface Whole extends Stored {
 }
 
 /** @throws Error when a definition was taken away under a running case */
-export function definitionOf(code: string, version: number): Procedure<Carried> {
+export function definitionOf(code: string, version: number): Procedure<CompiledCondition> {
   const found = findProcedure(code, version)
   if (found === undefined) throw new Error(`${code} ${version} is no longer defined, and cases run under it`)
   return found
 }
 
 /** Sides of whoever has what was chosen in an answer: they are known once it was given. */
-export const whoseIn = ({ sides }: Pick<Procedure<Carried>, 'sides'>): [name: string, field: string][] =>
+export const whoseIn = ({ sides }: Pick<Procedure<CompiledCondition>, 'sides'>): [name: string, field: string][] =>
   Object.entries(sides).flatMap(([name, side]) => (isOffice(side) && 'whose' in side ? [[name, side.whose] as [string, string]] : []))
 
 /** A general branch, or an organisation of floating members, decides nothing for its branches: that is up to the committee above it. */
@@ -56,7 +56,7 @@ async function committeeFrom(ctx: Context, place: Node): Promise<Node> {
 /** The offices of all sides, by the place of the case, the organisation to which it belongs, and what was chosen. */
 export async function officesOf(
   ctx: Context,
-  defined: Pick<Procedure<Carried>, 'sides'>,
+  defined: Pick<Procedure<CompiledCondition>, 'sides'>,
   { areaCode, organisationId }: { areaCode: string; organisationId: string | null },
   answers: Answers,
 ): Promise<Map<string, Office>> {
@@ -101,16 +101,19 @@ export async function officesOf(
 }
 
 /** What is answered to each question by now. */
-export const latest = ({ opens, steps, forms }: Procedure<Carried>, rows: readonly Pick<EntryRow, 'answers' | 'step'>[]): Answers =>
+export const latest = (
+  { opens, steps, forms }: Procedure<CompiledCondition>,
+  rows: readonly Pick<EntryRow, 'answers' | 'step'>[],
+): Answers =>
   latestOf(rows.map(({ step, answers }) => ({ form: forms[(step === 'open' ? opens : steps[step])?.form ?? ''] ?? {}, answers })))
 
 /** @param which SQL: a condition on `cases.case k` @throws DomainError NOT_FOUND */
-export async function readWhole(
+export async function readCaseDetail(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
   which: RawBuilder<unknown>,
   lock = false,
-): Promise<Whole> {
+): Promise<CaseDetail> {
   const stored = await ctx.get(sql<Stored>`
     select county, id, number, procedure, version, area_code, organisation_id, received_by, applicant_id, opened_on,
       closed_on, key_sealed
@@ -139,16 +142,16 @@ export async function chosenBy(
   answers: Answers,
   field: string,
   lock = false,
-): Promise<Whole | undefined> {
+): Promise<CaseDetail | undefined> {
   const chosen = answers[field]
-  return isChosen(chosen) ? readWhole(ctx, services, sql`k.id = ${chosen.entryId}`, lock) : undefined
+  return isChosen(chosen) ? readCaseDetail(ctx, services, sql`k.id = ${chosen.entryId}`, lock) : undefined
 }
 
 /** What a step of the machine brings from the one case that was chosen. */
 export async function broughtBy(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
-  { forms, steps }: Procedure<Carried>,
+  { forms, steps }: Procedure<CompiledCondition>,
   step: string,
   answers: Answers,
 ): Promise<Answers> {
@@ -160,7 +163,7 @@ export async function broughtBy(
 }
 
 /** @param county its code */
-export const lifeOf = (defined: Procedure<Carried>, rows: readonly EntryRow[], county: string): Life => ({
+export const lifeOf = (defined: Procedure<CompiledCondition>, rows: readonly EntryRow[], county: string): Life => ({
   entries: rows.map(({ step, side, accountId, on, at, state, answers }) => ({ step, side, who: accountId ?? '', on, at, state, answers })),
   answers: latest(defined, rows),
   at: county,
@@ -170,5 +173,6 @@ export const lifeOf = (defined: Procedure<Carried>, rows: readonly EntryRow[], c
 export const readShown = (
   ctx: Context,
   services: Pick<Services, 'secrets'>,
-  { county, id }: Pick<Whole, 'county' | 'id'>,
-): Promise<Whole> => ctx.as({ ...ctx.caller, record: id }, (part) => readWhole(part, services, sql`k.county = ${county} and k.id = ${id}`))
+  { county, id }: Pick<CaseDetail, 'county' | 'id'>,
+): Promise<CaseDetail> =>
+  ctx.as({ ...ctx.caller, record: id }, (part) => readCaseDetail(part, services, sql`k.county = ${county} and k.id = ${id}`))

@@ -5,25 +5,25 @@ import * as contract from '#contract/core/cases'
 import { listWhoLooked } from '#contract/portal/identity'
 import { listNotifications } from '#contract/portal/notifications'
 import { putCharge } from '#contract/directory/agencies'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { agencyId } from '#modules/directory/agencies'
 import { sql } from '#platform'
 import { checkCharacter, dayOf } from '#rules'
 import { fillOffices } from '../../../test/offices.ts'
-import { doWhole } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/passTime.ts'
 
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
-let place: OpenTestHouse
+let testApp: TestApp
 let resident: Person
 let people: Record<'civil' | 'federation' | 'finance' | 'government' | 'head' | 'town' | 'chief', Person>
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await fillOffices(place)
+  testApp = await createTestApp()
+  await fillOffices(testApp)
   const at = async (role: 'CASE_OFFICER' | 'AGENCY_HEAD', area: string, matter: string | undefined, name: string) => {
-    const node = await place.inside((ctx) => place.house.services.hierarchy.find(ctx, agencyId(area, matter)))
+    const node = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, agencyId(area, matter)))
     if (node === undefined) throw new Error(`no agency ${matter ?? ''}`)
-    return place.signIn(role, node, { name })
+    return testApp.signIn(role, node, { name })
   }
   people = {
     town: await at('CASE_OFFICER', town, undefined, '罗窗口'),
@@ -34,9 +34,9 @@ beforeAll(async () => {
     finance: await at('CASE_OFFICER', county, 'FINANCE', '白财政'),
     government: await at('AGENCY_HEAD', county, undefined, '段县长'),
   }
-  resident = await place.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
+  resident = await testApp.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const offices = {
   town: agencyId(town),
@@ -97,7 +97,7 @@ describe('a subsidy', () => {
     const own = await resident.call(contract.getMyCase, { params: { caseId: id } })
     expect(own).toMatchObject({ end: 'done', stateWords: { zh: '已发放' }, waitsFor: [], clocks: [] })
     expect(own.entries.map(({ step }) => step)).toEqual(['open', 'accept', 'plan', 'visit', 'opine', 'opine', 'grant', 'pay'])
-    await place.catchUp()
+    await testApp.catchUp()
   })
 
   test('shows numbers by their ends until somebody says why, and all of it to whoever applied', async () => {
@@ -144,7 +144,7 @@ describe('a subsidy', () => {
       waitsFor: [{ name: { zh: '您' }, yours: true }],
       steps: [{ step: 'correct' }, { step: 'withdraw', quiet: true }],
     })
-    await place.catchUp()
+    await testApp.catchUp()
     // Was: one's own opening, told in the same moment, made the request for what is missing no news.
     expect((await resident.call(listNotifications)).items.map(({ title }) => title.zh)).toContain(
       `残疾人两项补贴（尾号${number.slice(-4)}）：待补正`,
@@ -172,7 +172,7 @@ describe('a subsidy', () => {
 })
 
 const keepTime = async () => {
-  await doWhole(place.house, 'cases.keepTime')
+  await runJobToEnd(testApp.app, 'cases.keepTime')
 }
 
 /** What strangers found when they attacked it; each was so. */
@@ -200,13 +200,13 @@ describe('nobody', () => {
 
   test('acts for an office below, and what is for a head stays so one level up', async () => {
     const id = await toJoint()
-    const node = await place.inside((ctx) => place.house.services.hierarchy.find(ctx, agencyId(county)))
-    const clerk = await place.signIn('CASE_OFFICER', node ?? place.node('省委'), { name: '李科员' })
+    const node = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, agencyId(county)))
+    const clerk = await testApp.signIn('CASE_OFFICER', node ?? testApp.node('省委'), { name: '李科员' })
     expect(await clerk.refusal(contract.takeStep, acting('civil', id, 'opine', {}))).toMatchObject({ status: 403 })
     await takes('civil', id, 'opine')
     await takes('federation', id, 'opine')
-    await place.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
-    await place.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${id}`))
+    await testApp.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
+    await testApp.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${id}`))
     await keepTime()
     expect(await clerk.refusal(contract.takeStep, acting('government', id, 'grant', { monthly: 10000 }))).toMatchObject({
       code: 'WRONG_STATE',
@@ -269,25 +269,25 @@ test('when another office answers for a matter, what waited goes there', async (
     body: { answeredBy: agencyId(county, matter) },
   })
   await people.government.call(putCharge, charge('FINANCE'))
-  await place.catchUp()
+  await testApp.catchUp()
   await keepTime()
   expect(await waiting('federation')).not.toContain(id)
   expect(await waiting('finance')).toContain(id)
   await people.government.call(putCharge, charge('DISABILITY'))
-  await place.catchUp()
+  await testApp.catchUp()
   await keepTime()
 })
 
 describe('time', () => {
   test('accepts by silence, and hands up what nobody does', async () => {
     const { id } = await apply()
-    await place.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
-    await place.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${id}`))
+    await testApp.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
+    await testApp.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${id}`))
     await keepTime()
     const accepted = await resident.call(contract.getMyCase, { params: { caseId: id } })
     expect(accepted).toMatchObject({ state: 'ACCEPTED', entries: [{}, { by: { zh: '系统自动办理' } }] })
-    await place.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
-    await place.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${id}`))
+    await testApp.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
+    await testApp.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${id}`))
     await keepTime()
     expect(await waiting('government'), 'one level above').toContain(id)
     await takes('government', id, 'plan', { visitOn: dayOf(new Date()) })
@@ -308,17 +308,17 @@ test('somebody without a telephone is served at the counter, and follows the cas
   const secret = 'K7P29QXM4T'
   const params = { organisationId: offices.town, caseId }
   const { number } = await people.town.call(contract.openCase, { params, body: { ...opening('盘阿婆'), secret } })
-  const by = (code: string) => place.stranger.ask(contract.followCase, { params: { number }, secret: code })
+  const by = (code: string) => testApp.stranger.ask(contract.followCase, { params: { number }, secret: code })
   expect((await by(secret)).body).toMatchObject({ id: caseId, entries: [{ by: { zh: '金水河镇便民服务中心代办' } }] })
   const [wrong, nowhere] = [
     await by('K7P29QXM4U'),
-    await place.stranger.ask(contract.followCase, { params: { number: '53253026120000000' }, secret }),
+    await testApp.stranger.ask(contract.followCase, { params: { number: '53253026120000000' }, secret }),
   ]
   expect(wrong.status).toBe(404)
   expect(nowhere.body).toEqual(wrong.body)
-  expect((await place.stranger.refusal(contract.followCase, { params: { number } })).code).toBe('SECRET_NEEDED')
+  expect((await testApp.stranger.refusal(contract.followCase, { params: { number } })).code).toBe('SECRET_NEEDED')
   const step = { params: { number, entryId: randomUUID() }, body: { step: 'withdraw', answers: {}, seen: 1 }, secret }
-  expect((await place.stranger.ask(contract.takeFollowedStep, step)).body).toMatchObject({ end: 'withdrawn' })
+  expect((await testApp.stranger.ask(contract.takeFollowedStep, step)).body).toMatchObject({ end: 'withdrawn' })
   const search = async (q: string) =>
     (await people.town.call(contract.listCases, { params: { organisationId: offices.town }, query: { q } })).items.map(({ id }) => id)
   expect(await search(number)).toEqual([caseId])
@@ -347,10 +347,10 @@ test('erased, a case gives back neither answer, name nor number, with all keys',
   })
   /** Everything that stands in the live database, sealed columns opened where a key is left. */
   const everything = () =>
-    place.inside(async (ctx) => {
+    testApp.inside(async (ctx) => {
       const tables = await ctx.query(sql<{ name: string }>`
         select format('%I.%I', schemaname, tablename) as name from pg_tables where schemaname not in ('pg_catalog', 'information_schema', 'graphile_worker', 'migration')`)
-      const { secrets } = place.house.services
+      const { secrets } = testApp.app.services
       const { person } = body.answers as { person: { name: string; identityNumber: string } }
       const traces = [
         person.name,

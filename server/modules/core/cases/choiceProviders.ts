@@ -1,5 +1,5 @@
 /** What finds the choices of a question that is `among: { found }`. */
-import type { Context, Node, Sentence, Services } from '#platform'
+import type { Context, Node, LocalizedText, Services } from '#platform'
 import type { Answers, Found } from '#procedures'
 import type { Offered } from '#modules/directory/registers'
 
@@ -14,7 +14,7 @@ export interface Search {
 }
 
 /** Anybody may ask for choices, with a post or without: a finder gives nothing that the caller may not read. */
-export type Finder = (ctx: Context, search: Search, keys: Pick<Services, 'secrets'>) => Promise<(Offered & { reason?: Sentence })[]>
+export type Finder = (ctx: Context, search: Search, keys: Pick<Services, 'secrets'>) => Promise<(Offered & { reason?: LocalizedText })[]>
 
 /** Filled in `Module.provides`. */
 export const finders = new Map<Found, Finder>()

@@ -1,15 +1,15 @@
 /** 培训班: a class has no more hours than its days can hold. Source: EDU-TRAINING-DAY */
-import { wrong } from '#platform'
+import { validationError } from '#platform'
 import type { Answers } from '#procedures'
 import { count, daysFrom } from '#rules'
-import type { Consequences } from './workflow/stepHooks.ts'
+import type { StepHooks } from './workflow/stepHooks.ts'
 
 /** It brings no answers. @param at county code @throws DomainError INVALID */
 async function refuseTooLong({ firstDay, lastDay, hours }: Answers, at: string): Promise<Answers> {
   if (typeof firstDay !== 'string' || typeof lastDay !== 'string') return {}
   const [days, daily] = [daysFrom(firstDay, lastDay), count('EDU-TRAINING-DAY', 'hours', { on: firstDay, at })]
   if (Number(hours) <= days * daily) return {}
-  throw wrong(
+  throw validationError(
     'INVALID',
     'body.answers.hours',
     `一天最多计${daily}学时，${days}天的班最多${days * daily}学时`,
@@ -17,7 +17,7 @@ async function refuseTooLong({ firstDay, lastDay, hours }: Answers, at: string):
   )
 }
 
-export const ofClasses: Partial<Consequences> = {
+export const ofClasses: Partial<StepHooks> = {
   opens: (_ctx, _services, { organisation }, said) => refuseTooLong(said, organisation?.county ?? ''),
   brings: (_ctx, { county }, _step, said) => refuseTooLong(said, county),
 }

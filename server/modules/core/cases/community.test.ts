@@ -6,44 +6,44 @@ import { listNotifications } from '#contract/portal/notifications'
 import { putEntry } from '#contract/directory/registers'
 import { getShown, listChoices, listShown } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { catchUp, setClock } from '#platform'
 import { nextWorkingDay } from '#procedures'
 import { addDays, dayOf } from '#rules'
 import { chosen, type Desk, deskAt, deskOf, fillOffices, paperOf } from '../../../test/offices.ts'
-import { doWhole } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/passTime.ts'
 import { smallTree } from '../../../test/tree.ts'
 
 const county = '532530'
 const inDays = (n: number) => addDays(dayOf(new Date()), n)
-let place: OpenTestHouse
+let testApp: TestApp
 let community: Desk, town: Desk, estate: Desk, housing: Desk
 let member: Person
 
 async function signIn(): Promise<void> {
   const at = async (name: string) =>
-    deskOf(await place.signIn(name.endsWith('党委') ? 'COMMITTEE_ADMIN' : 'BRANCH_SECRETARY', name), place.node(name).id)
+    deskOf(await testApp.signIn(name.endsWith('党委') ? 'COMMITTEE_ADMIN' : 'BRANCH_SECRETARY', name), testApp.node(name).id)
   ;[community, town, estate] = [await at('社区党委'), await at('镇党委'), await at('物业党支部')]
-  housing = await deskAt(place, '赵住建', `${county}000000`, 'HOUSING')
+  housing = await deskAt(testApp, '赵住建', `${county}000000`, 'HOUSING')
 }
 
 beforeAll(async () => {
-  place = await openTestHouse([
+  testApp = await createTestApp([
     ...smallTree,
     { name: '镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '甲县委', county, areaCode: '532530102000' },
     { name: '社区党委', kind: 'GRASSROOTS_COMMITTEE', above: '镇党委', county, areaCode: '532530102201' },
     { name: '物业党支部', kind: 'BRANCH', above: '社区党委', county, areaCode: '532530102201' },
   ])
-  await fillOffices(place)
+  await fillOffices(testApp)
   await signIn()
-  const [memberId = ''] = await place.addMembers('物业党支部', 1)
-  member = await place.signIn('MEMBER', '物业党支部', { memberId })
+  const [memberId = ''] = await testApp.addMembers('物业党支部', 1)
+  member = await testApp.signIn('MEMBER', '物业党支部', { memberId })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
-const named = ({ organisationId }: Desk) => chosen(place, organisationId)
+const named = ({ organisationId }: Desk) => chosen(testApp, organisationId)
 const read = (caseId: string) => community.person.call(contract.getCase, { params: { organisationId: community.organisationId, caseId } })
-const shown = (caseId: string) => place.stranger.call(getShown, { params: { caseId } })
+const shown = (caseId: string) => testApp.stranger.call(getShown, { params: { caseId } })
 const choices = async (by: Person, code: string, field: string, query = {}) =>
   (await by.call(listChoices, { params: { code, field }, query })).items
 const blow = async (kind: string, by = community) =>
@@ -59,7 +59,7 @@ async function say(caseId: string, view: string, hurts = false) {
   const { id } = await own(leads[0]?.procedure ?? '', { about: { entryId: caseId, name, organisationId }, view })
   expect((await community.waiting()).join()).toContain('的意见：待答复')
   await community.take(id, 'answer', { answer: '记下了', hurts })
-  return (await place.stranger.call(listShown, { query: { about: caseId } })).items.map(({ said }) => said['view'])
+  return (await testApp.stranger.call(listShown, { query: { about: caseId } })).items.map(({ said }) => said['view'])
 }
 
 test('a unit can be called once the community has agreed, and only communities and townships call', async () => {
@@ -125,8 +125,8 @@ test('whoever called keeps the whistle on 今天, and is told there, in the inbo
   expect(await today(community)).toMatchObject([{ title: { zh: '吹哨报到（跟进）：待应哨' }, due: null }])
   const [asked] = await today(housing)
   setClock(new Date(Date.now() + 11 * 60_000))
-  await doWhole(place.house, 'cases.keepMinutes')
-  await catchUp(place.house.jobsPool, place.house.projections)
+  await runJobToEnd(testApp.app, 'cases.keepMinutes')
+  await catchUp(testApp.app.jobsPool, testApp.app.projections)
   const { due, time } = asked ?? {}
   expect(await today(housing)).toMatchObject([{ due, time }])
   expect(await today(community)).toMatchObject([
@@ -236,7 +236,7 @@ test('volunteer hours that were confirmed give a certificate, and no organisatio
   expect((await town.person.ask(contract.getCase, { params: { organisationId: community.organisationId, caseId } })).status).toBe(404)
   const last = (await member.call(contract.getMyCase, { params: { caseId } })).entries.at(-1)
   expect(last?.paper?.zh).toBe('志愿服务记录证明')
-  expect(await paperOf(place, member, caseId)).toMatch(/兹证明.*参加志愿服务，计.*小时/)
+  expect(await paperOf(testApp, member, caseId)).toMatch(/兹证明.*参加志愿服务，计.*小时/)
 })
 
 test('a topic is discussed, planned, done and reviewed in sight of the residents; insults are not shown', async () => {
@@ -256,7 +256,7 @@ test('a topic is discussed, planned, done and reviewed in sight of the residents
 })
 
 test('topics and projects are found by their community or township, and not by another', async () => {
-  const found = async (area: string) => (await place.stranger.call(listShown, { query: { area } })).items.map(({ name }) => name)
+  const found = async (area: string) => (await testApp.stranger.call(listShown, { query: { area } })).items.map(({ name }) => name)
   const id = await town.open('topic', { what: '集市搬到哪里', why: '堵路' })
   expect((await found('532530102201')).toSorted()).toEqual(['后巷总有垃圾', '集市搬到哪里'])
   expect((await found('532530102000')).toSorted()).toEqual(['后巷总有垃圾', '集市搬到哪里'])
@@ -306,7 +306,7 @@ test('a need finds resources by kind, time and distance, and becomes a project o
   const verdict = { solved: 'YES', remark: '都说亮了' }
   expect(await community.refused(caseId, 'rate', verdict)).toContain('请居民说说')
   setClock(new Date(`${inDays(30)}T09:00:00+08:00`))
-  await doWhole(place.house, 'cases.keepTime')
+  await runJobToEnd(testApp.app, 'cases.keepTime')
   await signIn()
   expect(await community.waiting()).toEqual(['共建项目：待社区评价'])
   await community.take(caseId, 'rate', verdict)

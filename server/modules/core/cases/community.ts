@@ -1,7 +1,7 @@
 /** What is chosen in the procedures of a community (`among: { found }`): communities, units that can be called, and resources that fit a need. */
 import { agencyId, placeName, placesWithin } from '#modules/directory/agencies'
 import { locate } from '#modules/directory/organisations'
-import { type Context, type Node, type RawBuilder, sql, wrong } from '#platform'
+import { type Context, type Node, type RawBuilder, sql, validationError } from '#platform'
 import type { Found } from '#procedures'
 import { procedures } from '#procedures/definitions'
 import type { Offered } from '#modules/directory/registers'
@@ -26,7 +26,7 @@ export async function refuseUnlessLocal(ctx: Context, node: Node): Promise<void>
   if (await isLocal(ctx, node)) return
   const en =
     'The party organisation of a community, village or township begins this. If yours is one, ask your superior to correct its area and sector.'
-  throw wrong(
+  throw validationError(
     'INVALID',
     'body.procedure',
     '这件事由社区（村）或乡镇党组织发起。本组织就是的，请上级在“更正基本信息”中核对行政区划和所属领域。',

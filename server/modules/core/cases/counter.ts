@@ -6,23 +6,23 @@ import { isDeepStrictEqual } from 'node:util'
 import { findPlaces } from '#modules/directory/agencies'
 import type { openCase } from '#contract/core/cases'
 import type { BodyOf } from '#contract/operation'
-import { type Context, DomainError, inTurn, type Node, type Services, sql, wrong } from '#platform'
+import { type Context, DomainError, advisoryLock, type Node, type Services, sql, validationError } from '#platform'
 import { type Answers, belongsTo, given, peopleIn, timeOf } from '#procedures'
-import { dayOf, everywhere } from '#rules'
+import { dayOf, nationalDefault } from '#rules'
 import { withOneDot } from './list.ts'
 import { itsKind } from './measures.ts'
 import { isUnused, leasedAt, secretOf } from './numbers.ts'
 import { definedIn, formOf, open, openedBefore } from './open.ts'
 import { casesOfPerson } from './otherCases.ts'
 import { letLook, readAt } from './workflow/takeStep.ts'
-import { readShown, readWhole, type Whole } from './caseDetail.ts'
+import { readShown, readCaseDetail, type CaseDetail } from './caseDetail.ts'
 
 type Keys = Pick<Services, 'secrets'>
 type Opening = BodyOf<typeof openCase>
 type Taken = Omit<Parameters<typeof open>[2], 'at' | 'organisation' | 'opening'> & { opening: Opening }
 
 /** The case of somebody who was served at this office: a new one, or the one they have already. @throws DomainError INVALID, NO_OFFICE, ID_TAKEN */
-export async function receive(ctx: Context, services: Services, node: Node, taken: Taken): Promise<Whole> {
+export async function receive(ctx: Context, services: Services, node: Node, taken: Taken): Promise<CaseDetail> {
   const { id, opening } = taken
   const { number, deviceAt, areaCode } = opening
   const before = await openedBefore(ctx, services, taken)
@@ -30,7 +30,7 @@ export async function receive(ctx: Context, services: Services, node: Node, take
   const opened = (on: Context, own?: string) => open(on, services, { ...taken, at: node, organisation: null, number: own })
   if (number === undefined && deviceAt === undefined) return opened(ctx)
   const [joined, since] = await Promise.all([caseMeant(ctx, node, id), number === undefined ? undefined : leasedAt(ctx, node, number)])
-  if (joined !== id) return readWhole(ctx, services, sql`k.id = ${joined}`)
+  if (joined !== id) return readCaseDetail(ctx, services, sql`k.id = ${joined}`)
   const arrive = async (then: Context) => {
     const first = await findSame(then, services, id, opening, node)
     if (first !== undefined) await letLook(then, first, node)
@@ -43,12 +43,12 @@ export async function receive(ctx: Context, services: Services, node: Node, take
 }
 
 /** Joining lets one office into what another took, so it is among the counters of the county of the case alone. */
-const isCounterOf = ({ county }: Whole, office: Node | undefined): boolean =>
+const isCounterOf = ({ county }: CaseDetail, office: Node | undefined): boolean =>
   office?.county === county && (office.kind === 'STATION' || office.kind === 'SERVICE_CENTRE')
 
 /** When it was done by the device's word: not later than now, not before `since`, and no longer ago than a counter may be away. */
 function takenAt({ now }: Context, deviceAt: string | undefined, since?: Date): Date {
-  const away = timeOf('COUNTER-AWAY.away', { ...everywhere, on: dayOf(now) }).n * 86_400_000
+  const away = timeOf('COUNTER-AWAY.away', { ...nationalDefault, on: dayOf(now) }).n * 86_400_000
   const said = deviceAt === undefined ? now.getTime() : Date.parse(deviceAt)
   return new Date(Math.min(now.getTime(), Math.max(said, now.getTime() - away, since?.getTime() ?? 0)))
 }
@@ -57,7 +57,7 @@ function takenAt({ now }: Context, deviceAt: string | undefined, since?: Date): 
  * When a step counts. Only what was done on the spot has its own time: the first step, by whoever took the case, on that day. Any other counts when it
  * arrives, so that nobody dates back what is late.
  */
-export function steppedAt(ctx: Context, { rows: [opening, ...later], openedOn }: Whole, deviceAt: string | undefined): Date {
+export function steppedAt(ctx: Context, { rows: [opening, ...later], openedOn }: CaseDetail, deviceAt: string | undefined): Date {
   if (opening?.at === undefined || opening.accountId !== ctx.account.id || later.some(({ accountId }) => accountId !== null)) return ctx.now
   const at = takenAt(ctx, deviceAt, new Date(later.at(-1)?.at ?? opening.at))
   return dayOf(at) === openedOn ? at : ctx.now
@@ -100,7 +100,7 @@ export async function findBySlip(ctx: Context, services: Keys, number: string, s
   return ofWhole.find((one) => secretOf(services, one.number, secret).some((hash) => one.hash?.equals(hash)))?.id
 }
 
-async function keepSlip(ctx: Context, services: Keys, node: Node, { id, opening }: Taken, whole: Whole): Promise<void> {
+async function keepSlip(ctx: Context, services: Keys, node: Node, { id, opening }: Taken, whole: CaseDetail): Promise<void> {
   const { number = whole.number, secret } = opening
   const [hash = null] = secret === undefined ? [] : secretOf(services, number, secret)
   const kept = await ctx.query(sql`
@@ -115,13 +115,13 @@ async function keepSlip(ctx: Context, services: Keys, node: Node, { id, opening 
  * The open case of the same person for the same thing with the same answers, wherever they said they live. Only one that is known to be theirs: a counter saw
  * their card, or it came from the account of the telephone that stands in it. Anybody can type an identity number, and what a stranger opened is never joined.
  */
-async function findSame(ctx: Context, services: Keys, id: string, opening: Opening, at?: Node): Promise<Whole | undefined> {
+async function findSame(ctx: Context, services: Keys, id: string, opening: Opening, at?: Node): Promise<CaseDetail | undefined> {
   const defined = definedIn(opening)
   const [[, person] = []] = peopleIn(given(formOf(opening).form, opening.answers))
   if (person === undefined || belongsTo(defined) !== 'place') return undefined
   const hashes = services.secrets.lookups('identity', person.identityNumber)
   const [, alike] = await Promise.all([
-    inTurn(ctx, `same ${defined.code} ${hashes[0]?.toString('hex')}`),
+    advisoryLock(ctx, `same ${defined.code} ${hashes[0]?.toString('hex')}`),
     casesOfPerson(ctx, sql`${hashes}::bytea[]`, sql`k.procedure = ${defined.code} and k.id <> ${id} and k.closed_on is null`),
   ])
   const form = defined.forms[defined.opens.form] ?? {}
@@ -163,7 +163,7 @@ export async function refuseSame(ctx: Context, services: Keys, id: string, openi
   if (person === undefined || !(await holdsPhone(ctx, services, ctx.account.id, person.phone))) return
   const end = (await findSame(ctx, services, id, opening))?.number.slice(-4)
   if (end === undefined) return
-  throw wrong(
+  throw validationError(
     'INVALID',
     `body.answers.${field}`,
     `同样的申请已经在办（尾号${end}），不用再交。在“我的办件”里，或凭窗口回执上的编号和查询码查看。`,

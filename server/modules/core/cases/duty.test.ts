@@ -4,26 +4,26 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getProcedure } from '#contract/core/procedures'
 import { listEntries, putEntry } from '#contract/directory/registers'
 import { listChoices } from '#contract/core/publicCases'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { addDays, dayOf } from '#rules'
 import { type Desk, deskAt, fillOffices, lastPaper } from '../../../test/offices.ts'
 
 const [town, elsewhere] = ['532530102000', '532530101000']
-let place: OpenTestHouse
+let testApp: TestApp
 let ending: Desk
 let next: Desk
 let stranger: Desk
 let head: Desk
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await fillOffices(place)
-  ending = await deskAt(place, '罗小琴', town)
-  next = await deskAt(place, '李接班', town)
-  stranger = await deskAt(place, '王外镇', elsewhere)
-  head = await deskAt(place, '赵镇长', town, undefined, 'AGENCY_HEAD')
+  testApp = await createTestApp()
+  await fillOffices(testApp)
+  ending = await deskAt(testApp, '罗小琴', town)
+  next = await deskAt(testApp, '李接班', town)
+  stranger = await deskAt(testApp, '王外镇', elsewhere)
+  head = await deskAt(testApp, '赵镇长', town, undefined, 'AGENCY_HEAD')
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 test('a shift is handed over once another person has taken it', async () => {
   const id = await ending.open('handover', { happened: '金水河水位涨了 30 厘米', left: '明早 8 点再看一次水位' })

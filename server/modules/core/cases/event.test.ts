@@ -3,39 +3,39 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
 import { listChoices } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { setClock } from '#platform'
 import { chosen, type Desk, deskAt, fillOffices, lastPaper } from '../../../test/offices.ts'
-import { doWhole } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/passTime.ts'
 
 const [inCounty, inTown, inVillage] = ['532530000000', '532530102000', '532530102201']
-let place: OpenTestHouse
+let testApp: TestApp
 let desks: Record<'town' | 'county' | 'second' | 'land' | 'health' | 'head' | 'prefecture', Desk>
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await fillOffices(place)
+  testApp = await createTestApp()
+  await fillOffices(testApp)
   desks = {
-    town: await deskAt(place, '罗小琴', inTown),
-    county: await deskAt(place, '钱值班', inCounty, 'EMERGENCY'),
-    second: await deskAt(place, '孙值班', inCounty, 'EMERGENCY'),
-    land: await deskAt(place, '李自然', inCounty, 'LAND'),
-    health: await deskAt(place, '赵卫健', inCounty, 'HEALTH'),
-    head: await deskAt(place, '段县长', inCounty, undefined, 'AGENCY_HEAD'),
-    prefecture: await deskAt(place, '周值班', '532500000000', 'EMERGENCY'),
+    town: await deskAt(testApp, '罗小琴', inTown),
+    county: await deskAt(testApp, '钱值班', inCounty, 'EMERGENCY'),
+    second: await deskAt(testApp, '孙值班', inCounty, 'EMERGENCY'),
+    land: await deskAt(testApp, '李自然', inCounty, 'LAND'),
+    health: await deskAt(testApp, '赵卫健', inCounty, 'HEALTH'),
+    head: await deskAt(testApp, '段县长', inCounty, undefined, 'AGENCY_HEAD'),
+    prefecture: await deskAt(testApp, '周值班', '532500000000', 'EMERGENCY'),
   }
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const report = (what: string, level: string) => ({ what, where: '老寨到新寨的路上', kind: 'NATURAL', source: 'CALL', level })
 const minutesLater = async (minutes: number) => {
   setClock(new Date(Date.now() + minutes * 60_000))
-  await doWhole(place.house, 'cases.keepMinutes')
+  await runJobToEnd(testApp.app, 'cases.keepMinutes')
 }
 /** What stands on 今天 about one event. */
 const today = async ({ person }: Desk, id: string) => (await person.call(listMyTasks)).items.filter(({ href }) => href?.includes(id))
 const titles = async (desk: Desk, id: string) => (await today(desk, id)).map(({ title }) => title.zh).toSorted()
-const sent = async (who: 'land' | 'health') => chosen(place, desks[who].organisationId)
+const sent = async (who: 'land' | 'health') => chosen(testApp, desks[who].organisationId)
 
 test('what the township can deal with stays there, and whoever went leaves when the township says so', async () => {
   const { town, land } = desks
@@ -133,15 +133,15 @@ test('where nobody goes within half an hour, whoever stands above hears of it th
 
 test('a county that says no township, and a party organisation, cannot open one', async () => {
   await expect(desks.county.open('event', report('停电', 'ROUTINE'))).rejects.toThrow('NO_OFFICE')
-  const secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
-  const params = { organisationId: place.node('甲村党支部').id, caseId: crypto.randomUUID() }
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
+  const params = { organisationId: testApp.node('甲村党支部').id, caseId: crypto.randomUUID() }
   const body = { procedure: 'event', version: 1, answers: report('停电', 'ROUTINE') }
   expect((await secretary.refusal(contract.openCase, { params, body })).status).toBe(403)
 })
 
 test('what is too much for a county goes to prefecture and province, and is found by what it is about', async () => {
   const { town, county, land, prefecture } = desks
-  const province = await deskAt(place, '吴值班', '530000000000', 'EMERGENCY')
+  const province = await deskAt(testApp, '吴值班', '530000000000', 'EMERGENCY')
   const id = await town.open('event', report('强烈地震，多处房屋倒塌', 'II'))
   await county.take(id, 'toPrefecture', { level: 'II', need: '救援队' })
   expect(await prefecture.waiting()).toEqual(['指挥调度：待州市接手指挥'])
@@ -221,7 +221,7 @@ test('the county that has asked the prefecture calls who goes meanwhile, and can
 
 test('those above hear only of the unit that is late, once; the duty room speaks for it or releases it', async () => {
   const { town, county, land, health } = desks
-  const above = await deskAt(place, '马秘书', inCounty)
+  const above = await deskAt(testApp, '马秘书', inCounty)
   for (const [step, answers] of [
     ['finishNoted', { result: '电话里说人都送医了' }],
     ['release', { reason: '联系不上' }],
@@ -238,7 +238,7 @@ test('those above hear only of the unit that is late, once; the duty room speaks
     await minutesLater(1)
     const { waitsFor } = await county.person.call(contract.getCase, { params: { organisationId: county.organisationId, caseId: id } })
     expect(waitsFor.map(({ name }) => name.zh)).toEqual(['金平县卫生健康局、金平县人民政府'])
-    expect(await county.refused(id, step, { whom: await chosen(place, town.organisationId), ...answers })).toBe('body.answers.whom')
+    expect(await county.refused(id, step, { whom: await chosen(testApp, town.organisationId), ...answers })).toBe('body.answers.whom')
     await county.take(id, step, { whom: await sent('health'), ...answers })
     expect([await titles(health, id), await titles(above, id), await titles(desks.second, id)]).toEqual([[], [], ['指挥调度：待县里确认']])
   }

@@ -4,27 +4,27 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
 import { listNotifications } from '#contract/portal/notifications'
 import { listChoices } from '#contract/core/publicCases'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { type Desk, deskOf, paperOf } from '../../../test/offices.ts'
 
 const [branch, town, county] = ['甲村党支部', '甲镇党委', '甲县委']
-let place: OpenTestHouse
+let testApp: TestApp
 let recorder: Desk
 let committee: Desk
 let above: Desk
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  recorder = deskOf(await place.signIn('RECORDER', branch, { name: '白云芬' }), place.node(branch).id)
-  committee = deskOf(await place.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' }), place.node(town).id)
-  above = deskOf(await place.signIn('ORG_DEPARTMENT', county, { name: '杨志强' }), place.node(county).id)
+  testApp = await createTestApp()
+  recorder = deskOf(await testApp.signIn('RECORDER', branch, { name: '白云芬' }), testApp.node(branch).id)
+  committee = deskOf(await testApp.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' }), testApp.node(town).id)
+  above = deskOf(await testApp.signIn('ORG_DEPARTMENT', county, { name: '杨志强' }), testApp.node(county).id)
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const doubts = async (who: Person, name: string) => {
   const choice = { params: { code: 'figure', field: 'place' }, query: { q: name } }
   const [chosen] = (await who.call(listChoices, choice)).items
-  const { organisationName: _trail, ...found } = chosen ?? { entryId: place.node(name).id, name, organisationId: place.node(name).id }
+  const { organisationName: _trail, ...found } = chosen ?? { entryId: testApp.node(name).id, name, organisationId: testApp.node(name).id }
   const answers = { place: found, figure: '主题党日，写着 0 场', should: '1 场，我参加了' }
   return { params: { caseId: randomUUID() }, body: { procedure: 'figure', version: 1, answers } }
 }
@@ -35,8 +35,8 @@ test('the superior doubts a figure of a branch, whoever keeps its records puts t
   expect(await recorder.waiting()).toEqual(['数字不对：待核对'])
   await recorder.take(id, 'correct', { correction: '12月8日主题党日的记录补确认了' })
   expect(await own(above.person, id)).toMatchObject({ end: null, stateWords: { zh: '记录已改，数字跟着变' }, steps: [{ step: 'insist' }] })
-  expect(await paperOf(place, above.person, id)).toMatch(/数据更正单.*已经更正：12月8日主题党日的记录补确认了。.*甲村党支部（盖章）/s)
-  await place.catchUp()
+  expect(await paperOf(testApp, above.person, id)).toMatch(/数据更正单.*已经更正：12月8日主题党日的记录补确认了。.*甲村党支部（盖章）/s)
+  await testApp.catchUp()
   expect((await above.person.call(listNotifications)).items.map(({ title }) => title.zh).join()).toContain('数字不对')
 })
 
@@ -48,11 +48,11 @@ test('a branch doubts a figure of its township, is told why, and asks the next l
   expect(await above.waiting()).toEqual(['数字不对：待上级核对'])
   await above.take(id, 'confirm', { explanation: '同镇里的说明' })
   expect(await own(recorder.person, id)).toMatchObject({ end: 'refused' })
-  expect(await paperOf(place, recorder.person, id), 'signed by who checked').toMatch(/数据核对说明.*同镇里的说明.*甲县委（盖章）/s)
+  expect(await paperOf(testApp, recorder.person, id), 'signed by who checked').toMatch(/数据核对说明.*同镇里的说明.*甲县委（盖章）/s)
 })
 
 test('where whoever doubts a figure is the only one who keeps the records, the superior checks it', async () => {
-  const alone = await place.signIn('RECORDER', '乙村党支部', { name: '赵德明' })
+  const alone = await testApp.signIn('RECORDER', '乙村党支部', { name: '赵德明' })
   expect(await alone.call(contract.openMyCase, await doubts(alone, '乙村党支部'))).toMatchObject({ waitsFor: [{ name: { zh: town } }] })
   expect(await committee.waiting()).toEqual(['数字不对：待核对'])
 })

@@ -1,10 +1,10 @@
 /** How something is done, told to whoever thinks of asking for it: from the definition, with the times as they read today. */
 import type { getProcedure, listProcedures } from '#contract/core/procedures'
 import type { ReturnsOf } from '#contract/operation'
-import { DomainError, type Sentence } from '#platform'
+import { DomainError, type LocalizedText } from '#platform'
 import {
   belongsTo,
-  type Carried,
+  type CompiledCondition,
   isExact,
   isOffice,
   kindOf,
@@ -17,9 +17,9 @@ import {
   timeOf,
 } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
-import { cite, dayOf, everywhere } from '#rules'
+import { cite, dayOf, nationalDefault } from '#rules'
 
-const levels: Readonly<Record<Extract<Side, { matter: string }>['level'], Sentence>> = {
+const levels: Readonly<Record<Extract<Side, { matter: string }>['level'], LocalizedText>> = {
   VILLAGE: { zh: '村便民服务站', en: 'the village station' },
   TOWNSHIP: { zh: '乡镇便民服务中心', en: 'the township' },
   COUNTY: { zh: '县级部门', en: 'the county' },
@@ -27,9 +27,9 @@ const levels: Readonly<Record<Extract<Side, { matter: string }>['level'], Senten
   PROVINCE: { zh: '省级部门', en: 'the province' },
 }
 
-const publisher: Sentence = { zh: '发布的单位', en: 'whoever published it' }
+const publisher: LocalizedText = { zh: '发布的单位', en: 'whoever published it' }
 
-const whoIs = (side: Side | undefined): Sentence =>
+const whoIs = (side: Side | undefined): LocalizedText =>
   side === 'applicant' || side === undefined
     ? { zh: '您', en: 'you' }
     : side === 'machine'
@@ -45,7 +45,7 @@ const whoIs = (side: Side | undefined): Sentence =>
               : { zh: '党组织', en: 'the organisation' }
 
 /** What it is, who begins it, and where it belongs. */
-export function rowOf(defined: Procedure<Carried>): Omit<ReturnsOf<typeof listProcedures>['items'][number], 'spelt'> {
+export function rowOf(defined: Procedure<CompiledCondition>): Omit<ReturnsOf<typeof listProcedures>['items'][number], 'spelt'> {
   const { code, version, words, about, sides, opens, group, local, voluntary, area = 'services', agencies = false } = defined
   const by = list(opens.by).map((name) => sides[name])
   const [office] = by.filter(isOffice)
@@ -67,10 +67,10 @@ export function rowOf(defined: Procedure<Carried>): Omit<ReturnsOf<typeof listPr
 }
 
 /** The usual way, from the opening to the best end: the first step of each state. */
-function wayOf(defined: Procedure<Carried>): ReturnsOf<typeof getProcedure>['way'] {
+function wayOf(defined: Procedure<CompiledCondition>): ReturnsOf<typeof getProcedure>['way'] {
   const { opens, states, sides, forms } = defined
   const way: ReturnsOf<typeof getProcedure>['way'] = []
-  const when = { ...everywhere, on: dayOf(new Date()) }
+  const when = { ...nationalDefault, on: dayOf(new Date()) }
   let here = opens.state
   for (let n = 0; n < 20 && states[here]?.end === undefined; n += 1) {
     const [, step] = stepsAt(defined, here)[0] ?? []
@@ -88,7 +88,7 @@ function wayOf(defined: Procedure<Carried>): ReturnsOf<typeof getProcedure>['way
 }
 
 /** The step of an agency that leads from the opening straight to a good end. */
-function spotOf(defined: Procedure<Carried>): ReturnsOf<typeof getProcedure>['spot'] {
+function spotOf(defined: Procedure<CompiledCondition>): ReturnsOf<typeof getProcedure>['spot'] {
   for (const [step, { words, form = null, by, to }] of stepsAt(defined, defined.opens.state)) {
     const side = defined.sides[list(by)[0] ?? '']
     if (typeof to !== 'string' || defined.states[to]?.end !== 'done' || !isOffice(side) || !('matter' in side)) continue
@@ -102,7 +102,7 @@ export function guide(code: string, version: number | undefined): ReturnsOf<type
   const defined = findProcedure(code, version)
   if (defined === undefined) throw new DomainError('NOT_FOUND')
   const { basis, forms, opens, whole, filed, states } = defined
-  const when = { ...everywhere, on: dayOf(new Date()) }
+  const when = { ...nationalDefault, on: dayOf(new Date()) }
   const [promised] = whole
   return {
     ...rowOf(defined),

@@ -7,7 +7,7 @@ import { follow, tellFollowers } from './relatedCases.ts'
 import { ofClasses } from './classes.ts'
 import { keepMinutes, keepTime, openAt } from './workflow/timeouts.ts'
 import { ownFinders } from './community.ts'
-import { consequences } from './workflow/stepHooks.ts'
+import { stepHooks } from './workflow/stepHooks.ts'
 import { finders } from './choiceProviders.ts'
 import { followClosings } from './workflow/reassign.ts'
 import { measures } from './measures.ts'
@@ -29,7 +29,7 @@ export { sealPacked } from './storage/packed.ts'
 export { countedAt, countHandled, figuresOf, isCountedFor, isDepartment, itsKind, monthOf, isNamedBy } from './measures.ts'
 export { shownTo } from './publicCases.ts'
 export { asApplicant, asMember, namesAnybody } from './workflow/parties.ts'
-export { type Consequences, consequences } from './workflow/stepHooks.ts'
+export { type StepHooks, stepHooks } from './workflow/stepHooks.ts'
 export { type Finder, finders } from './choiceProviders.ts'
 export { leadsPlace } from './community.ts'
 export { listHeld, refuseTooMany } from './accountLimits.ts'
@@ -45,7 +45,7 @@ export { committeeOf, transfersMembers } from './receivers.ts'
 export { agenciesWithStranded } from './workflow/standIns.ts'
 export { present } from './serialize.ts'
 export { asReadBy, isAccused, letLook, readAt, stopLooking, take } from './workflow/takeStep.ts'
-export { type EntryRow, readShown, readWhole, type Whole } from './caseDetail.ts'
+export { type EntryRow, readShown, readCaseDetail, type CaseDetail } from './caseDetail.ts'
 
 export const cases: Module = {
   name: 'cases',
@@ -56,9 +56,9 @@ export const cases: Module = {
   provides() {
     provideOpenWork(openAt)
     for (const [name, finder] of Object.entries(ownFinders)) finders.set(name as Found, finder)
-    consequences.set('training-class', ofClasses)
-    consequences.set('info-request', ofRequests)
-    consequences.set('info-objection', ofObjections)
+    stepHooks.set('training-class', ofClasses)
+    stepHooks.set('info-request', ofRequests)
+    stepHooks.set('info-objection', ofObjections)
   },
   measures,
   seed,
@@ -74,3 +74,4 @@ export const cases: Module = {
     packClosed(services),
   ],
 }
+export * from './deprecated.ts'

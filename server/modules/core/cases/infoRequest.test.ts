@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
 import { getShown, listShown } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { setClock } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
 import { smallTree } from '../../../test/tree.ts'
@@ -12,23 +12,23 @@ import { type Desk, deskAt, deskOf, fillOffices, paperOf } from '../../../test/o
 
 const [county, town, elsewhere] = ['532530000000', '532530102000', '530602104000']
 const areas: Record<string, string> = { 甲镇党委: town, 甲村党支部: '532530102201', 乙村党支部: '532530102202' }
-let place: OpenTestHouse
+let testApp: TestApp
 let desks: Record<'clerk' | 'head' | 'government' | 'town' | 'neighbour' | 'village' | 'elsewhere', Desk>
 
 beforeAll(async () => {
-  place = await openTestHouse(smallTree.map((each) => ({ ...each, ...(each.name in areas && { areaCode: areas[each.name] ?? '' }) })))
-  await fillOffices(place)
+  testApp = await createTestApp(smallTree.map((each) => ({ ...each, ...(each.name in areas && { areaCode: areas[each.name] ?? '' }) })))
+  await fillOffices(testApp)
   desks = {
-    clerk: await deskAt(place, '杨丽红', county, 'CIVIL_AFFAIRS'),
-    head: await deskAt(place, '马国栋', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
-    government: await deskAt(place, '段永平', county, undefined, 'AGENCY_HEAD'),
-    town: await deskAt(place, '罗小琴', town),
-    neighbour: await deskAt(place, '李邻镇', '532530101000'),
-    village: await deskAt(place, '刀村站', '532530102201'),
-    elsewhere: await deskAt(place, '王外县', elsewhere),
+    clerk: await deskAt(testApp, '杨丽红', county, 'CIVIL_AFFAIRS'),
+    head: await deskAt(testApp, '马国栋', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
+    government: await deskAt(testApp, '段永平', county, undefined, 'AGENCY_HEAD'),
+    town: await deskAt(testApp, '罗小琴', town),
+    neighbour: await deskAt(testApp, '李邻镇', '532530101000'),
+    village: await deskAt(testApp, '刀村站', '532530102201'),
+    elsewhere: await deskAt(testApp, '王外县', elsewhere),
   }
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const today = dayOf(new Date())
 const rest = {
@@ -97,9 +97,9 @@ test('it may be for some units only; one that nobody would get is refused', asyn
 })
 
 test('a department of a prefecture asks its own kind in the counties', async () => {
-  const above = await deskAt(place, '州民政', '532500000000', 'CIVIL_AFFAIRS')
+  const above = await deskAt(testApp, '州民政', '532500000000', 'CIVIL_AFFAIRS')
   const id = await above.open('info-request', { ...rest, level: 'COUNTY', until })
-  await (await deskAt(place, '州局长', '532500000000', 'CIVIL_AFFAIRS', 'AGENCY_HEAD')).take(id, 'agree')
+  await (await deskAt(testApp, '州局长', '532500000000', 'CIVIL_AFFAIRS', 'AGENCY_HEAD')).take(id, 'agree')
   expect([await desks.clerk.waiting(), await desks.government.waiting(), await desks.town.waiting()]).toEqual([[owes], [], []])
   await above.take(id, 'stop')
 })
@@ -117,10 +117,10 @@ test('the rest is agreed to by another person, who sees what it costs; then thos
   expect(await shownTo(desks.elsewhere), 'another county').toEqual([])
   expect([await desks.town.waiting(), await desks.government.waiting()], 'those below, and not those above').toEqual([[owes], []])
   expect(await desks.village.waiting(), 'nor those further below').toEqual([])
-  expect(await paperOf(place, desks.clerk.person, id, desks.clerk.organisationId)).toMatch(
+  expect(await paperOf(testApp, desks.clerk.person, id, desks.clerk.organisationId)).toMatch(
     /报送材料通知.*请报送：独居老人.*等14个单位.*金平县民政局/s,
   )
-  expect((await place.stranger.refusal(getShown, { params: { caseId: id } })).status).toBe(404)
+  expect((await testApp.stranger.refusal(getShown, { params: { caseId: id } })).status).toBe(404)
 
   const request = { entryId: id, name: rest.rest, organisationId: desks.clerk.organisationId }
   const answer = await desks.town.open('info-answer', { request, text: '共 23 户，3 户电线老化，已经换了' })
@@ -184,7 +184,7 @@ test('what recurs comes back each time, with the day of that time', async () => 
 
 test('it ends by itself on its day', async () => {
   const id = await asked({ firstOn: until })
-  await place.passTime(new Date(`${addDays(until, 1)}T09:00:00+08:00`))
+  await testApp.passTime(new Date(`${addDays(until, 1)}T09:00:00+08:00`))
   expect(await whole(desks.clerk, id)).toMatchObject({ end: 'done', stateWords: { zh: '到期，已停报' } })
 })
 
@@ -200,18 +200,18 @@ test('it ends after a year, whatever day was written', async () => {
 })
 
 test('a party organisation asks in the same way', async () => {
-  const writer = deskOf(await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' }), place.node('甲镇党委').id)
-  const above = deskOf(await place.signIn('ORG_DEPARTMENT', '甲县委', { name: '杨志强' }), place.node('甲县委').id)
+  const writer = deskOf(await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' }), testApp.node('甲镇党委').id)
+  const above = deskOf(await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '杨志强' }), testApp.node('甲县委').id)
   const id = await writer.open('info-request', { ...rest, level: 'BRANCH', firstOn: addDays(until, 30), until: addDays(until, 30) })
   expect(await above.waiting(), 'nobody else heads the committee').toContain('向下级要材料：待同意')
   await above.take(id, 'agree')
-  const secretary = deskOf(await place.signIn('BRANCH_SECRETARY', '甲村党支部'), place.node('甲村党支部').id)
+  const secretary = deskOf(await testApp.signIn('BRANCH_SECRETARY', '甲村党支部'), testApp.node('甲村党支部').id)
   expect(await shownTo(secretary)).toMatchObject([{ id, organisationName: '甲镇党委' }])
   expect(await secretary.waiting()).toContain(owes)
   await writer.take(id, 'stop')
 
   const second = await above.open('info-request', { ...rest, firstOn: addDays(until, 30), until: addDays(until, 30) })
-  await deskOf(await place.signIn('ORG_DEPARTMENT', '甲县委', { name: '孙主任' }), above.organisationId).take(second, 'agree')
+  await deskOf(await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '孙主任' }), above.organisationId).take(second, 'agree')
   expect(await writer.waiting()).toContain(owes)
   expect(await secretary.waiting(), 'the townships are asked, not their branches').not.toContain(owes)
 })

@@ -4,7 +4,7 @@ import type { listCases, listMyCases } from '#contract/core/cases'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, isAgency, permissionsOf } from '#contract/roles'
 import { nameDots } from '#modules/directory/members'
-import { type Context, isDay, isId, isOneOf, type Node, type RawBuilder, Scope, type Services, sql, wrongCursor } from '#platform'
+import { type Context, isDay, isId, isOneOf, type Node, type RawBuilder, Scope, type Services, sql, invalidCursor } from '#platform'
 import { type Answers, isAgreed, isChosen, list, isOfOrganisation, type Side, standsInWords } from '#procedures'
 import { procedures, proceduresOf } from '#procedures/definitions'
 import { plainFormer } from '#procedures/services'
@@ -148,7 +148,7 @@ export const isFor = ({ account, post }: Context, node: Pick<Node, 'id'>, turn =
 export function decode(cursor: string): [day: string, id: string] {
   const [day, id] = cursor.split('~')
   if (isDay(day) && isId(id)) return [day, id]
-  throw wrongCursor()
+  throw invalidCursor()
 }
 
 /** 阿卜杜热合曼·买买提依明 is written with many dots: names are kept and looked for with one, and without blanks between characters. */

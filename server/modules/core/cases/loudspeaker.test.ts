@@ -5,24 +5,24 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addDays, dayOf } from '#rules'
 import { readPdf } from '../../../test/pdf.ts'
 
 const branch = '甲村党支部'
-let place: OpenTestHouse
+let testApp: TestApp
 let member: Person
 let recorder: Person
 let secretary: Person
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  const [memberId = ''] = await place.addMembers(branch, 1)
-  member = await place.signIn('MEMBER', branch, { name: '李阿香', memberId })
-  recorder = await place.signIn('RECORDER', branch, { name: '白云芬' })
-  secretary = await place.signIn('BRANCH_SECRETARY', branch, { name: '杨正林' })
+  testApp = await createTestApp()
+  const [memberId = ''] = await testApp.addMembers(branch, 1)
+  member = await testApp.signIn('MEMBER', branch, { name: '李阿香', memberId })
+  recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬' })
+  secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '杨正林' })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const tomorrow = addDays(dayOf(new Date()), 1)
 const water = { text: '明天上午停水', day: tomorrow, times: 'MORNING', money: false }
@@ -35,7 +35,7 @@ const ask = async (answers: Record<string, unknown>) => {
 }
 const take = async (who: Person, caseId: string, step: string, seen: number, answers?: Record<string, unknown>) => {
   const entryId = randomUUID()
-  const params = { organisationId: place.node(branch).id, caseId, entryId }
+  const params = { organisationId: testApp.node(branch).id, caseId, entryId }
   await who.call(contract.takeStep, { params, body: { step, seen, answers } })
   return entryId
 }
@@ -47,11 +47,11 @@ test('sent back once, corrected, accepted: the member holds the slip', async () 
   expect((await recorder.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('村务广播申请：待审核')
   await take(recorder, caseId, 'sendBack', 1, { fault: '写明几点停水' })
   await takeOwn(caseId, 'correct', 2, { ...water, text: '明天上午8点到11点停水' })
-  const { items } = await recorder.call(contract.listCases, { params: { organisationId: place.node(branch).id } })
+  const { items } = await recorder.call(contract.listCases, { params: { organisationId: testApp.node(branch).id } })
   expect(items).toMatchObject([{ id: caseId, name: '李阿香', said: { text: '明天上午8点到11点停水', day: tomorrow } }])
   const entryId = await take(recorder, caseId, 'accept', 3)
   expect(await member.call(contract.getMyCase, { params: { caseId } })).toMatchObject({ end: 'done' })
-  const slip = await place.house.app.inject({ url: `/api/me/cases/${caseId}/papers/${entryId}`, headers: member.headers })
+  const slip = await testApp.app.http.inject({ url: `/api/me/cases/${caseId}/papers/${entryId}`, headers: member.headers })
   expect(readPdf(slip.rawPayload).text).toMatch(/广播单.*李阿香：.*同意广播.*明天上午8点到11点停水.*■早上一次/s)
 })
 

@@ -10,22 +10,22 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getMyCasePaper } from '#contract/core/caseDocuments'
 import * as contract from '#contract/core/cases'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { dayOf } from '#rules'
 
 const branch = '甲村党支部'
-let place: OpenTestHouse
+let testApp: TestApp
 let member: Person
 let recorder: Person
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  const [memberId = ''] = await place.addMembers(branch, 1)
-  member = await place.signIn('MEMBER', branch, { name: '李阿香', memberId })
-  recorder = await place.signIn('RECORDER', branch, { name: '白云芬' })
+  testApp = await createTestApp()
+  const [memberId = ''] = await testApp.addMembers(branch, 1)
+  member = await testApp.signIn('MEMBER', branch, { name: '李阿香', memberId })
+  recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬' })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const read = (path: string) => readFileSync(new URL(`../../../../${path}`, import.meta.url), 'utf8')
 
@@ -40,7 +40,7 @@ test('a member borrows the room: asked for on the phone, answered by the branch,
   expect(await member.call(contract.openMyCase, { params: { caseId }, body })).toMatchObject({ waitsFor: [{ name: { zh: branch } }] })
   const [task] = (await recorder.call(listMyTasks)).items.filter(({ kind }) => kind === 'cases.handle')
   expect(task).toMatchObject({ title: { zh: '借用活动室：待答复' }, note: { zh: expect.stringMatching(/春节写春联 · \d+月\d+日$/) } })
-  const organisationId = place.node(branch).id
+  const organisationId = testApp.node(branch).id
   const { items } = await recorder.call(contract.listCases, { params: { organisationId } })
   expect(items).toMatchObject([{ id: caseId, said: { purpose: '春节写春联' } }])
   const entryId = randomUUID()
@@ -53,18 +53,18 @@ test('a member borrows the room: asked for on the phone, answered by the branch,
 
 test('the only officer of a branch who asks for the room is answered by the superior', async () => {
   const small = '乙村党支部'
-  const [memberId = ''] = await place.addMembers(small, 1)
-  const officer = await place.signIn('BRANCH_SECRETARY', small, { name: '李阿普', memberId })
-  const above = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  const [memberId = ''] = await testApp.addMembers(small, 1)
+  const officer = await testApp.signIn('BRANCH_SECRETARY', small, { name: '李阿普', memberId })
+  const above = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
   const caseId = randomUUID()
   const body = { procedure: 'room-loan', version: 1, answers: { purpose: '写春联', usedOn: dayOf(new Date()) } }
-  await place.inside((ctx) =>
-    ctx.query(sql`delete from platform.post where node_id = ${place.node(small).id} and account_id <> ${officer.accountId}`),
+  await testApp.inside((ctx) =>
+    ctx.query(sql`delete from platform.post where node_id = ${testApp.node(small).id} and account_id <> ${officer.accountId}`),
   )
   expect(await officer.call(contract.openMyCase, { params: { caseId }, body })).toMatchObject({ waitsFor: [{ name: { zh: '甲镇党委' } }] })
   expect((await officer.call(listMyTasks)).items.filter(({ kind }) => kind === 'cases.handle')).toEqual([])
   expect((await above.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('借用活动室：待答复')
-  const step = { params: { organisationId: place.node(small).id, caseId, entryId: randomUUID() }, body: { step: 'lend', seen: 1 } }
+  const step = { params: { organisationId: testApp.node(small).id, caseId, entryId: randomUUID() }, body: { step: 'lend', seen: 1 } }
   expect((await officer.refusal(contract.takeStep, step)).detail).toContain('可以办理的是周丽萍')
-  await above.call(contract.takeStep, { ...step, params: { ...step.params, organisationId: place.node('甲镇党委').id } })
+  await above.call(contract.takeStep, { ...step, params: { ...step.params, organisationId: testApp.node('甲镇党委').id } })
 })

@@ -1,6 +1,6 @@
 /** Whoever has to act is told, and the applicant whenever something has been decided: one line for an office, however many cases wait there. */
 import { holds, innerRoles, type Permission, type Role, roleNames } from '#contract/roles'
-import { addJob, type Context, type Event, forgetNotices, notify, type Projection, Scope, sql, takeBack } from '#platform'
+import { addJob, type Context, type Event, deleteNotifications, notify, type Projection, Scope, sql, retractNotifications } from '#platform'
 import { isOffice, list, stepsAt } from '#procedures'
 import { lateIn, stillWaitedFor } from './workflow/overdue.ts'
 import { definitionOf } from './caseDetail.ts'
@@ -70,7 +70,7 @@ export const tellOffices: Projection = {
 async function tellApplicants(ctx: Context, moved: readonly Moved[], events: readonly Event[]): Promise<void> {
   const last = new Map(events.map((event) => [event.subjectId, event]))
   // Whoever has just acted need not read that it was their turn.
-  await forgetNotices(
+  await deleteNotifications(
     ctx,
     moved.flatMap(({ id, accountId }) => (last.get(id)?.accountId === accountId ? [{ accountId, once: `cases.moved:${id}` }] : [])),
   )
@@ -129,7 +129,7 @@ async function tellWaiting(ctx: Context, nodeIds: readonly string[]): Promise<vo
     ctx.query(sql<{ nodeId: string; accountId: string; subjectId: string | null; role: Role }>`
       select distinct p.node_id, a.id as account_id, a.subject_id, p.role from platform.post p join platform.account a on a.id = p.account_id
       where p.node_id = any(${nodeIds}::uuid[]) and ${isAtWork}`),
-    takeBack(
+    retractNotifications(
       ctx,
       nodeIds.flatMap((nodeId) => working.map((role) => keyOf(nodeId, role))),
     ),

@@ -3,7 +3,7 @@
  * nobody can count on them.
  */
 import { randomInt } from 'node:crypto'
-import { type Context, DomainError, inTurn, type Node, type Services, sql, wrong } from '#platform'
+import { type Context, DomainError, advisoryLock, type Node, type Services, sql, validationError } from '#platform'
 import { dayOf } from '#rules'
 
 const firstLeased = 9_000_000
@@ -39,7 +39,7 @@ export async function drawNumber(ctx: Context, county: string, day: string, draw
 /** Has this leased number not arrived before? Whoever brings it too waits until this transaction has ended. */
 export async function isUnused(ctx: Context, number: string): Promise<boolean> {
   const [, borne, slips] = await Promise.all([
-    inTurn(ctx, `number ${number}`),
+    advisoryLock(ctx, `number ${number}`),
     isBorne(ctx, number),
     ctx.query(sql`select from cases.slip where county = ${number.slice(0, 6)} and number = ${number}`),
   ])
@@ -57,7 +57,7 @@ export async function putLease(ctx: Context, { id: nodeId, county }: Node, id: s
   const [least, most] = [numberOf(county, today, firstLeased), numberOf(county, today, beyondLeased - 1)]
   const ofMonth = sql`county = ${county} and first between ${least} and ${most}`
   const [, before, last, { own }] = await Promise.all([
-    inTurn(ctx, `leases ${county}`),
+    advisoryLock(ctx, `leases ${county}`),
     ctx.find(sql<Range & { nodeId: string; accountId: string }>`
       select first, count, node_id, account_id from cases.lease where county = ${county} and id = ${id}`),
     ctx.find(sql<Range>`select first, count from cases.lease where ${ofMonth} order by first desc limit 1`),
@@ -88,7 +88,7 @@ export async function leasedAt(ctx: Context, node: Pick<Node, 'id'>, number: str
   const lease = await ctx.find(sql<Range & { nodeId: string; at: string }>`
     select first, count, node_id, at from cases.lease where county = ${number.slice(0, 6)} and first <= ${number} order by first desc limit 1`)
   if (lease?.nodeId === node.id && BigInt(number) < BigInt(lease.first) + BigInt(lease.count)) return new Date(lease.at)
-  throw wrong(
+  throw validationError(
     'INVALID',
     'body.number',
     '这个编号不是本单位领的，请换一个编号再送。',

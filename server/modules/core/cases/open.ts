@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { openMyCase } from '#contract/core/cases'
 import type { BodyOf } from '#contract/operation'
 import { locate } from '#modules/directory/organisations'
-import { type Context, DomainError, type Node, type Services, sql, wrong, inTurn } from '#platform'
+import { type Context, DomainError, type Node, type Services, sql, validationError, advisoryLock } from '#platform'
 import { assertServed, findPlaces, findServedArea } from '#modules/directory/agencies'
 import { memberOf, rosterOf } from '#modules/directory/members'
 import { keptIn } from '#modules/directory/persons'
@@ -12,7 +12,7 @@ import {
   after,
   type Answers,
   belongsTo,
-  type Carried,
+  type CompiledCondition,
   chosenIn,
   type Form,
   filled,
@@ -34,7 +34,7 @@ import { drawNumber, secretOf } from './numbers.ts'
 import { casesOfPerson } from './otherCases.ts'
 import { refuseUnlisted } from './publicCases.ts'
 import { memberOn } from './workflow/parties.ts'
-import { type EntryRow, latest, lifeOf, officesOf, readWhole, type Stored, type Whole } from './caseDetail.ts'
+import { type EntryRow, latest, lifeOf, officesOf, readCaseDetail, type Stored, type CaseDetail } from './caseDetail.ts'
 import { findProcedure } from '#procedures/definitions'
 
 type Opening = BodyOf<typeof openMyCase>
@@ -43,7 +43,12 @@ type Opening = BodyOf<typeof openMyCase>
 export function definedIn({ procedure, version }: Pick<Opening, 'procedure' | 'version'>) {
   const defined = findProcedure(procedure, version)
   if (defined !== undefined && defined.sealed !== true) return defined
-  throw wrong('INVALID', 'body.procedure', '这件事的办理办法已经更新，请重新打开再填。', 'This procedure has changed; open it again.')
+  throw validationError(
+    'INVALID',
+    'body.procedure',
+    '这件事的办理办法已经更新，请重新打开再填。',
+    'This procedure has changed; open it again.',
+  )
 }
 
 /** The same with its form. @throws DomainError INVALID with the question that is answered wrongly */
@@ -69,7 +74,7 @@ interface New {
 }
 
 /** @throws DomainError INVALID with the question that is answered wrongly, NO_OFFICE, NOT_ON_ROSTER, ID_TAKEN */
-export async function open(ctx: Context, services: Services, { opening, ...about }: New & { opening: Opening }): Promise<Whole> {
+export async function open(ctx: Context, services: Services, { opening, ...about }: New & { opening: Opening }): Promise<CaseDetail> {
   const defined = definedIn(opening)
   const form = defined.forms[defined.opens.form] ?? {}
   const { organisation, at } = about
@@ -106,7 +111,7 @@ export async function open(ctx: Context, services: Services, { opening, ...about
 export async function refuseSecond(
   ctx: Context,
   { secrets }: Pick<Services, 'secrets'>,
-  { id, defined, applicantId, openedOn }: Pick<Whole, 'id' | 'defined' | 'applicantId' | 'openedOn'>,
+  { id, defined, applicantId, openedOn }: Pick<CaseDetail, 'id' | 'defined' | 'applicantId' | 'openedOn'>,
   answers: Answers,
 ): Promise<void> {
   const { code, once, states } = defined
@@ -116,18 +121,18 @@ export async function refuseSecond(
   const year = openedOn.slice(0, 4)
   if (named !== undefined) {
     const [field, { identityNumber }] = named
-    await inTurn(ctx, `once ${code} ${secrets.lookup('identity', identityNumber).toString('hex')}`)
+    await advisoryLock(ctx, `once ${code} ${secrets.lookup('identity', identityNumber).toString('hex')}`)
     const thisYear = sql`k.procedure = ${code} and k.id <> ${id} and extract(year from k.opened_on) = ${year}::int and k.state <> all(${withdrawn}::text[])`
     if ((await casesOfPerson(ctx, sql`${secrets.lookups('identity', identityNumber)}::bytea[]`, thisYear)).length === 0) return
     const zh = '一年只能申请一次，这个身份证号今年已经申请过。'
-    throw wrong('INVALID', `body.answers.${field}`, zh, 'Once a year, and this year somebody with this number has applied.')
+    throw validationError('INVALID', `body.answers.${field}`, zh, 'Once a year, and this year somebody with this number has applied.')
   }
-  await inTurn(ctx, `once ${code} ${applicantId}`)
+  await advisoryLock(ctx, `once ${code} ${applicantId}`)
   const before = await ctx.find(sql<{ number: string }>`
     select number from cases.case where applicant_id = ${applicantId} and procedure = ${code} and opened_on >= ${`${year}-01-01`} and state <> all(${withdrawn}::text[])`)
   if (before === undefined) return
   const end = before.number.slice(-4)
-  throw wrong(
+  throw validationError(
     'INVALID',
     'body.procedure',
     `一年只能申请一次，今年已经申请过（尾号${end}）。`,
@@ -136,17 +141,17 @@ export async function refuseSecond(
 }
 
 /** One is open already of this organisation, or of the member who is named, about the same thing. @throws DomainError INVALID */
-async function refuseBeside(ctx: Context, { code, words, states }: Whole['defined'], organisation: Node | null, answers: Answers) {
+async function refuseBeside(ctx: Context, { code, words, states }: CaseDetail['defined'], organisation: Node | null, answers: Answers) {
   const [[field, about] = []] = chosenIn(answers)
   const whose = organisation?.id ?? membersIn(answers)[0]?.[1].memberId
   if (about === undefined || whose === undefined) return
-  await inTurn(ctx, `once ${code} ${whose}`)
+  await advisoryLock(ctx, `once ${code} ${whose}`)
   const other = await ctx.find(sql<{ number: string; state: string }>`
     select number, state from cases.case k where about_id = ${about.entryId} and procedure = ${code} and closed_on is null
       and (organisation_id = ${whose} or exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.person_id = ${whose})) limit 1`)
   if (other === undefined) return
   const [end, stands = words] = [other.number.slice(-4), states[other.state]?.words]
-  throw wrong(
+  throw validationError(
     'INVALID',
     `body.answers.${field}`,
     `在${about.name}已经有一件“${words.zh}”（尾号${end}，${stands.zh}）。等它结束了再写新的。`,
@@ -168,7 +173,11 @@ interface Lived {
 }
 
 /** A case that was lived elsewhere, as its steps tell it; the first is the opening. */
-export const openWithPast = (ctx: Context, services: Services, { id, organisation, procedure, rows, areaCode }: Lived): Promise<Whole> => {
+export const openWithPast = (
+  ctx: Context,
+  services: Services,
+  { id, organisation, procedure, rows, areaCode }: Lived,
+): Promise<CaseDetail> => {
   const defined = findProcedure(procedure)
   if (defined === undefined) throw new Error(`no procedure ${procedure}`)
   return begin(ctx, services, {
@@ -188,9 +197,9 @@ export const openWithPast = (ctx: Context, services: Services, { id, organisatio
 export async function openFrom(
   ctx: Context,
   services: Services,
-  { county, id: fromId, applicantId, areaCode, rows: [first] }: Whole,
+  { county, id: fromId, applicantId, areaCode, rows: [first] }: CaseDetail,
   { id, defined, rows }: Pick<Beginning, 'id' | 'defined' | 'rows'>,
-): Promise<Whole> {
+): Promise<CaseDetail> {
   const [at = null] = first?.nodeId ? await findPlaces(ctx, [first.nodeId]) : []
   const { sealed } = await ctx.get(
     sql<{ sealed: Buffer | null }>`select secret_sealed as sealed from cases.case where county = ${county} and id = ${fromId}`,
@@ -201,7 +210,7 @@ export async function openFrom(
 
 /** The refusal of a matter that is decided at a level above the served area. */
 export const decidedAbove = (): DomainError =>
-  wrong(
+  validationError(
     'NO_OFFICE',
     'body.procedure',
     '该事项由上级部门审批，本平台暂不受理。请到上级政务服务大厅办理，或拨打12345咨询。',
@@ -209,7 +218,7 @@ export const decidedAbove = (): DomainError =>
   )
 
 interface Beginning extends New {
-  defined: Whole['defined']
+  defined: CaseDetail['defined']
   areaCode: string | undefined
   secret: string | undefined
   rows: readonly Past[]
@@ -219,7 +228,7 @@ async function begin(
   ctx: Context,
   services: Services,
   { id, side, applicantId, at, organisation, defined, areaCode: place, secret, rows: past, number: leased }: Beginning,
-): Promise<Whole> {
+): Promise<CaseDetail> {
   const answers = latest(defined, past)
   const [[, about] = []] = chosenIn(answers)
   const [chosen] = belongsTo(defined) === 'chosen' && about !== undefined ? await findPlaces(ctx, [about.organisationId]) : []
@@ -227,7 +236,8 @@ async function begin(
   // A community's cases are found by their place; other cases are stored with the organisation's members.
   const own = owner !== undefined && defined.local === true ? await locate(ctx, owner) : owner
   const areaCode = own === undefined ? place : `${own.county}000000`
-  if (areaCode === undefined) throw wrong('INVALID', 'body.areaCode', '请选择住在哪个乡镇、哪个村。', 'Choose the township or village.')
+  if (areaCode === undefined)
+    throw validationError('INVALID', 'body.areaCode', '请选择住在哪个乡镇、哪个村。', 'Choose the township or village.')
   const county = areaCode.slice(0, 6)
   const organisationId = organisation?.id ?? null
   const openedOn = past[0]?.on ?? dayOf(ctx.now)
@@ -242,7 +252,7 @@ async function begin(
     throw decidedAbove()
   if (missing.length > 0) {
     const zh = '这个地方还没有办这件事的单位。请选到您所在的乡镇或村。'
-    throw wrong('NO_OFFICE', 'body.areaCode', zh, 'No office does this there. Choose your township or village.')
+    throw validationError('NO_OFFICE', 'body.areaCode', zh, 'No office does this there. Choose your township or village.')
   }
   const { key, sealed } = newKey(services)
   const { code, version } = defined
@@ -293,7 +303,7 @@ async function begin(
 }
 
 /** Where the case stood after each of these steps. */
-function lived(defined: Whole['defined'], past: readonly Past[], at: string): EntryRow[] {
+function lived(defined: CaseDetail['defined'], past: readonly Past[], at: string): EntryRow[] {
   let life: Life = { entries: [], answers: {}, at }
   return past.map((row) => {
     const act = { step: row.step, side: row.side, who: row.accountId ?? '', on: row.on }
@@ -309,7 +319,7 @@ function lived(defined: Whole['defined'], past: readonly Past[], at: string): En
 export async function refuseStrangers(
   ctx: Context,
   organisation: Pick<Node, 'county' | 'id' | 'path'>,
-  form: Form<Carried>,
+  form: Form<CompiledCondition>,
   answers: Answers,
 ): Promise<void> {
   const named = membersIn(answers)
@@ -319,7 +329,7 @@ export async function refuseStrangers(
     const filed = form[field]?.onFile === true ? await memberOf(ctx, organisation.county, memberId) : undefined
     if (filed?.organisationId === organisation.id && filed.name === name) continue
     const zh = '这不是本支部的党员，请从名单中选择。'
-    throw wrong('NOT_ON_ROSTER', `body.answers.${field}`, zh, 'This is not a member of the branch; choose one from the list.')
+    throw validationError('NOT_ON_ROSTER', `body.answers.${field}`, zh, 'This is not a member of the branch; choose one from the list.')
   }
 }
 
@@ -332,15 +342,15 @@ export async function openedBefore(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
   { id, applicantId, opening }: { id: string; applicantId: string | null; opening: Opening },
-): Promise<Whole | undefined> {
+): Promise<CaseDetail | undefined> {
   const [, before] = await Promise.all([
-    inTurn(ctx, `case ${id}`),
+    advisoryLock(ctx, `case ${id}`),
     ctx.find(sql<{ applicantId: string | null; seen: boolean }>`
       select applicant_id, cases.sees(county, id) as seen from cases.case where id = ${id}`),
   ])
   if (before === undefined) return undefined
   if (!before.seen || before.applicantId !== applicantId) throw new DomainError('ID_TAKEN')
-  const whole = await readWhole(ctx, services, sql`k.id = ${id}`)
+  const whole = await readCaseDetail(ctx, services, sql`k.id = ${id}`)
   const form = whole.defined.forms[whole.defined.opens.form] ?? {}
   const isSame = isDeepStrictEqual(given(form, opening.answers), given(form, whole.rows[0]?.answers ?? {}))
   if (whole.procedure !== opening.procedure || !isSame) throw new DomainError('ID_TAKEN')

@@ -6,10 +6,15 @@ import { isOffice, isOfOrganisation, list, permissionOf } from '#procedures'
 import { proceduresOf } from '#procedures/definitions'
 import { isLocal } from './community.ts'
 import { consequencesOf } from './workflow/stepHooks.ts'
-import { officesOf, type Whole } from './caseDetail.ts'
+import { officesOf, type CaseDetail } from './caseDetail.ts'
 
 /** The side on which the caller opens it there, if any. @param areaCode the place it concerns; undefined where it belongs to an organisation */
-export async function openingSide(ctx: Context, node: Node, defined: Whole['defined'], areaCode?: string): Promise<string | undefined> {
+export async function openingSide(
+  ctx: Context,
+  node: Node,
+  defined: CaseDetail['defined'],
+  areaCode?: string,
+): Promise<string | undefined> {
   const { opens, sides, agencies } = defined
   if (isOfOrganisation(defined) ? isAgency(node) && agencies !== true : !isAgency(node)) return undefined
   const allowed = list(opens.by).filter((name) => {

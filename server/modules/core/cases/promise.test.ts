@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
 import { putGroup } from '#contract/directory/groups'
 import { getProcedure } from '#contract/core/procedures'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { type Role } from '#contract/roles'
 import { sql } from '#platform'
 import { addDays, dayOf } from '#rules'
@@ -18,20 +18,20 @@ const branch = '甲村党支部'
 const today = dayOf(new Date())
 const yesterday = addDays(today, -1)
 
-let place: OpenTestHouse
+let testApp: TestApp
 let member: Person
 let farAway: Person
 
 beforeAll(async () => {
-  place = await openTestHouse()
+  testApp = await createTestApp()
   member = await memberOf(branch)
   farAway = await memberOf('丙村党支部')
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 async function memberOf(home: string): Promise<Person> {
-  const [memberId = ''] = await place.addMembers(home, 1)
-  return place.signIn('MEMBER', home, { memberId })
+  const [memberId = ''] = await testApp.addMembers(home, 1)
+  return testApp.signIn('MEMBER', home, { memberId })
 }
 
 const promising = (caseId: string, more: object = {}) => ({
@@ -43,18 +43,18 @@ const promising = (caseId: string, more: object = {}) => ({
 async function alsoAs(role: Role, nodeId: string): Promise<Person> {
   const id = randomUUID()
   const post = { id, accountId: member.accountId, role, nodeId, from: '2020-01-01', until: null, grantedBy: null }
-  await place.inside((ctx) => place.house.services.identity.putPost(ctx, post))
+  await testApp.inside((ctx) => testApp.app.services.identity.putPost(ctx, post))
   return member.as(id)
 }
 
 test('what is one’s own is promised and followed in whatever post one acts', async () => {
   const groupId = randomUUID()
-  const secretary = await place.signIn('BRANCH_SECRETARY', branch)
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
   const body = { name: '第一党小组', leaderId: member.memberId, memberIds: [member.memberId] }
-  await secretary.call(putGroup, { params: { organisationId: place.node(branch).id, groupId }, body })
-  for (const post of [await alsoAs('GUEST', place.node('丙村党支部').id), await alsoAs('GROUP_LEADER', groupId)]) {
+  await secretary.call(putGroup, { params: { organisationId: testApp.node(branch).id, groupId }, body })
+  for (const post of [await alsoAs('GUEST', testApp.node('丙村党支部').id), await alsoAs('GROUP_LEADER', groupId)]) {
     const caseId = randomUUID()
-    expect(await post.call(contract.openMyCase, promising(caseId))).toMatchObject({ organisationId: place.node(branch).id })
+    expect(await post.call(contract.openMyCase, promising(caseId))).toMatchObject({ organisationId: testApp.node(branch).id })
     const follow = { step: 'follow', seen: 1, answers: { note: '灯已买好' } }
     const { entries } = await post.call(contract.moveMyCase, { params: { caseId, entryId: randomUUID() }, body: follow })
     expect(entries).toHaveLength(2)
@@ -66,13 +66,13 @@ test('nobody promises for a day that has passed; the branch may write down later
   expect(refused).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.answers.dueOn' }] })
   expect(refused.detail).toContain('“办成日期”已经过去')
   await member.call(contract.openMyCase, promising(randomUUID(), { dueOn: today }))
-  const recorder = await place.signIn('RECORDER', branch)
-  const [named] = await place.inside((ctx) =>
+  const recorder = await testApp.signIn('RECORDER', branch)
+  const [named] = await testApp.inside((ctx) =>
     ctx.query(sql<{ memberId: string; name: string }>`
     select id as "memberId", name from members.member where id = ${member.memberId}`),
   )
   const { body } = promising('', { dueOn: yesterday, member: named })
-  await recorder.call(contract.openCase, { params: { organisationId: place.node(branch).id, caseId: randomUUID() }, body })
+  await recorder.call(contract.openCase, { params: { organisationId: testApp.node(branch).id, caseId: randomUUID() }, body })
   const { forms } = await member.call(getProcedure, { params: { code: 'promise' } })
   expect(forms['promise']?.['dueOn']).toMatchObject({ notBefore: 'today' })
 })

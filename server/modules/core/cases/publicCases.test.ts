@@ -6,28 +6,28 @@ import { putFile } from '#contract/portal/files'
 import { getShown, getShownFile, listChoices, listShown } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
 import { listNotifications } from '#contract/portal/notifications'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { deskOf } from '../../../test/offices.ts'
-import { doWhole } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/passTime.ts'
 
 const village = '甲村党支部'
 const [caseId, questionId] = [randomUUID(), randomUUID()]
-let place: OpenTestHouse
+let testApp: TestApp
 let recorder: Person
 let secretary: Person
 let resident: Person
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  recorder = await place.signIn('RECORDER', village, { name: '白云芬' })
-  secretary = await place.signIn('BRANCH_SECRETARY', village, { name: '李阿普' })
-  resident = await place.signIn('GROUP_LEADER', '丙村党支部', { name: '张绍明' })
+  testApp = await createTestApp()
+  recorder = await testApp.signIn('RECORDER', village, { name: '白云芬' })
+  secretary = await testApp.signIn('BRANCH_SECRETARY', village, { name: '李阿普' })
+  resident = await testApp.signIn('GROUP_LEADER', '丙村党支部', { name: '张绍明' })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
-const at = () => ({ organisationId: place.node(village).id, caseId })
+const at = () => ({ organisationId: testApp.node(village).id, caseId })
 const step = (name: string, seen: number, answers = {}) => ({
   params: { ...at(), entryId: randomUUID() },
   body: { step: name, seen, answers },
@@ -59,20 +59,20 @@ test('it is shown once another person has checked it', async () => {
     fields: [{ path: 'body.answers.files' }],
   })
   const read = (who: Person) => who.ask(getShownFile, { params: { caseId, fileId } })
-  expect((await read(place.stranger)).status).toBe(404)
-  expect(await titles(place.stranger)).toEqual([])
-  expect((await place.stranger.refusal(getShown, { params: { caseId } })).status).toBe(404)
+  expect((await read(testApp.stranger)).status).toBe(404)
+  expect(await titles(testApp.stranger)).toEqual([])
+  expect((await testApp.stranger.refusal(getShown, { params: { caseId } })).status).toBe(404)
   expect((await secretary.call(listMyTasks)).items).toMatchObject([
     { title: { zh: '党务、村（居）务、财务公开：待审核' }, note: { zh: '三季度集体收支 · 财务', en: '三季度集体收支 · Accounts' } },
   ])
   await secretary.call(contract.takeStep, step('sendBack', 1, { fault: '少写了一笔' }))
   await recorder.call(contract.takeStep, step('correct', 2, answers))
   await secretary.call(contract.takeStep, step('publish', 3, { clean: true }))
-  expect((await read(place.stranger)).status).toBe(200)
-  expect(await titles(place.stranger)).toEqual(['三季度集体收支'])
-  expect(await titles(place.stranger, { county: '532530', procedure: 'disclosure' })).toEqual(['三季度集体收支'])
-  expect(await titles(place.stranger, { county: '530602' }), 'another county').toEqual([])
-  const shown = await place.stranger.call(getShown, { params: { caseId } })
+  expect((await read(testApp.stranger)).status).toBe(200)
+  expect(await titles(testApp.stranger)).toEqual(['三季度集体收支'])
+  expect(await titles(testApp.stranger, { county: '532530', procedure: 'disclosure' })).toEqual(['三季度集体收支'])
+  expect(await titles(testApp.stranger, { county: '530602' }), 'another county').toEqual([])
+  const shown = await testApp.stranger.call(getShown, { params: { caseId } })
   expect(JSON.stringify(shown), 'what its people told each other').not.toContain('少写了一笔')
   expect(shown).toMatchObject({
     organisationName: village,
@@ -82,11 +82,11 @@ test('it is shown once another person has checked it', async () => {
 })
 
 test('it stands on the notice screen of its village, and not on that of the next', async () => {
-  await place.inside((ctx) =>
+  await testApp.inside((ctx) =>
     ctx.query(sql`update organisations.organisation set area_code = '532530102201' where id = ${at().organisationId}`),
   )
-  expect(await titles(place.stranger, { postedAt: '532530102201' })).toEqual(['三季度集体收支'])
-  expect(await titles(place.stranger, { postedAt: '532530102202' })).toEqual([])
+  expect(await titles(testApp.stranger, { postedAt: '532530102201' })).toEqual(['三季度集体收支'])
+  expect(await titles(testApp.stranger, { postedAt: '532530102202' })).toEqual([])
 })
 
 test('anybody asks about it, whoever disclosed it answers, and the answer stands beside it without a name', async () => {
@@ -104,12 +104,12 @@ test('anybody asks about it, whoever disclosed it answers, and the answer stands
   })
   expect(await resident.call(contract.openMyCase, ask({ about, question }))).toMatchObject({ waitsFor: [{ name: { zh: village } }] })
   expect((await recorder.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('对公开事项提问：待答复')
-  expect(await titles(place.stranger, { about: caseId }), 'not yet answered').toEqual([])
+  expect(await titles(testApp.stranger, { about: caseId }), 'not yet answered').toEqual([])
   const answered = step('answer', 1, { answer: '镇里的补助，收据在村委会。', others: false })
   await recorder.call(contract.takeStep, { ...answered, params: { ...answered.params, caseId: questionId } })
-  const { items } = await place.stranger.call(listShown, { query: { about: caseId } })
+  const { items } = await testApp.stranger.call(listShown, { query: { about: caseId } })
   expect(items).toMatchObject([{ said: { question, answer: '镇里的补助，收据在村委会。' } }])
-  expect(JSON.stringify(await place.stranger.call(getShown, { params: { caseId: questionId } }))).not.toContain('张绍明')
+  expect(JSON.stringify(await testApp.stranger.call(getShown, { params: { caseId: questionId } }))).not.toContain('张绍明')
 })
 
 test('a day that no calendar here reaches and an id that is none are told at their question', async () => {
@@ -125,37 +125,37 @@ test('a day that no calendar here reaches and an id that is none are told at the
 })
 
 test('an answer that names others is for whoever asked alone', async () => {
-  const { name, organisationId } = await place.stranger.call(getShown, { params: { caseId } })
+  const { name, organisationId } = await testApp.stranger.call(getShown, { params: { caseId } })
   const id = randomUUID()
   const answers = { about: { entryId: caseId, name, organisationId }, question: '老王家领了多少？' }
   await resident.call(contract.openMyCase, { params: { caseId: id }, body: { procedure: 'open-question', version: 1, answers } })
   const answered = step('answer', 1, { answer: '他家按规定领的。', others: true })
   await recorder.call(contract.takeStep, { ...answered, params: { ...answered.params, caseId: id } })
-  expect((await place.stranger.refusal(getShown, { params: { caseId: id } })).status).toBe(404)
+  expect((await testApp.stranger.refusal(getShown, { params: { caseId: id } })).status).toBe(404)
   expect(await resident.call(contract.getMyCase, { params: { caseId: id } })).toMatchObject({ end: 'done' })
 })
 
 test('what is taken back is gone for everybody, and is there to be corrected', async () => {
   expect(await recorder.call(contract.takeStep, step('takeBack', 4, { reason: '数字有误' }))).toMatchObject({ state: 'TAKEN_BACK' })
-  expect(await titles(place.stranger, { procedure: 'disclosure' })).toEqual([])
+  expect(await titles(testApp.stranger, { procedure: 'disclosure' })).toEqual([])
   for (const gone of [caseId, questionId])
-    expect((await place.stranger.refusal(getShown, { params: { caseId: gone } })).status, 'nor is what was asked about it').toBe(404)
-  expect(await titles(place.stranger, { about: caseId })).toEqual([])
+    expect((await testApp.stranger.refusal(getShown, { params: { caseId: gone } })).status, 'nor is what was asked about it').toBe(404)
+  expect(await titles(testApp.stranger, { about: caseId })).toEqual([])
 })
 
 const rule = { title: '换灯', kind: 'VILLAGE', text: '三组换了两盏灯', ...signed, until: addDays(dayOf(new Date()), 30) }
 const other = { organisationId: '', caseId: randomUUID() }
 const stepIn = (name: string, seen: number, answers = {}) => ({
-  params: { ...other, organisationId: place.node(village).id, entryId: randomUUID() },
+  params: { ...other, organisationId: testApp.node(village).id, entryId: randomUUID() },
   body: { step: name, seen, answers },
 })
 
 test('whoever wrote it hears of each time it comes back, and of none once they have corrected it', async () => {
   const told = async () => {
-    await place.catchUp()
+    await testApp.catchUp()
     return (await recorder.call(listNotifications)).items.filter(({ title }) => title.zh.includes('：待修改')).length
   }
-  const params = { ...other, organisationId: place.node(village).id }
+  const params = { ...other, organisationId: testApp.node(village).id }
   await recorder.call(contract.openCase, { params, body: { procedure: 'disclosure', version: 1, answers: rule } })
   const before = await told()
   for (const seen of [1, 3]) {
@@ -170,20 +170,20 @@ test('a reason of blanks is none, and a day that ends what is shown lies ahead',
   const refused = async (who: Person, asked: ReturnType<typeof stepIn>) => (await who.refusal(contract.takeStep, asked)).fields[0]?.path
   expect(await refused(secretary, stepIn('sendBack', 5, { fault: ' \n ' }))).toBe('body.answers.fault')
   const body = { procedure: 'disclosure', version: 1, answers: { ...rule, until: '2025-12-31' } }
-  const params = { organisationId: place.node(village).id, caseId: randomUUID() }
+  const params = { organisationId: testApp.node(village).id, caseId: randomUUID() }
   expect((await recorder.refusal(contract.openCase, { params, body })).fields[0]?.path).toBe('body.answers.until')
 })
 
 test('what waits at a branch that ends goes to its superior', async () => {
-  const above = deskOf(await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' }), place.node('甲镇党委').id)
+  const above = deskOf(await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' }), testApp.node('甲镇党委').id)
   expect(await above.waiting()).toEqual([])
-  await place.inside(async (ctx) => {
-    const { id, county, path } = place.node(village)
+  await testApp.inside(async (ctx) => {
+    const { id, county, path } = testApp.node(village)
     await ctx.query(sql`update organisations.organisation set dissolved_on = platform.today() where id = ${id}`)
     ctx.emit({ type: 'organisations.organisation.dissolved', county, nodeId: id, path, subjectId: id })
   })
-  await place.catchUp()
-  await doWhole(place.house, 'cases.keepTime')
+  await testApp.catchUp()
+  await runJobToEnd(testApp.app, 'cases.keepTime')
   const stands = (await above.waiting()).map((title) => title.split('：')[1])
   expect(new Set(stands)).toEqual(new Set(['收回改正中', '待审核']))
 })

@@ -4,12 +4,12 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, isAgency } from '#contract/roles'
 import type * as contract from '#contract/core/publicCases'
 import { standingNotices } from '#modules/core/exchange'
-import { searchOrganisations, superiorsOf, trailOf } from '#modules/directory/organisations'
-import { type Context, DomainError, isId, leaveToOffice, pageBy, Scope, type Services, sql, wrong } from '#platform'
+import { searchOrganisations, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
+import { type Context, DomainError, isId, leaveToOffice, pageBy, Scope, type Services, sql, validationError } from '#platform'
 import {
   type Answers,
   calledIn,
-  type Carried,
+  type CompiledCondition,
   type Field,
   filesIn,
   type Form,
@@ -22,10 +22,10 @@ import {
 } from '#procedures'
 import { findProcedure, procedures } from '#procedures/definitions'
 import { findOffered, listOffered } from '#modules/directory/registers'
-import { addDays, dayInWords } from '#rules'
+import { addDays, formatDay } from '#rules'
 import { isOfPlace } from './community.ts'
 import { finders } from './choiceProviders.ts'
-import { definitionOf, latest, readWhole } from './caseDetail.ts'
+import { definitionOf, latest, readCaseDetail } from './caseDetail.ts'
 import { decode, listedIn } from './list.ts'
 
 type Keys = Pick<Services, 'secrets'>
@@ -57,7 +57,7 @@ const noticeColumns = sql`n.id, n.county, ${notice.code}::text as procedure, 1 a
 export const countiesAbove = (county: string): string[] => [county, `${county.slice(0, 4)}00`, `${county.slice(0, 2)}0000`]
 
 /** What strangers may read: of people their names, no numbers of theirs, and nothing that offices keep to themselves. */
-function told(defined: Procedure<Carried>, answers: Answers): Answers {
+function told(defined: Procedure<CompiledCondition>, answers: Answers): Answers {
   const open = Object.entries(defined.forms).flatMap(([name, form]) => (defined.inner?.includes(name) === true ? [] : Object.entries(form)))
   const types = new Map(open.map(([key, { type }]) => [key, type]))
   return Object.fromEntries(
@@ -157,7 +157,7 @@ export async function getShown(ctx: Context, services: Keys, id: string): Promis
     select ${columns}, null as text from cases.case k where k.id = ${id} and ${isShown}
     union all select ${noticeColumns}, n.text from ${standingNotices} n where n.id = ${id} limit 1`)
   if (text !== null) return { ...present(row, {}), text, forms: {}, leads: [] }
-  const { defined, rows } = await readWhole(ctx, services, sql`k.county = ${row.county} and k.id = ${id}`)
+  const { defined, rows } = await readCaseDetail(ctx, services, sql`k.county = ${row.county} and k.id = ${id}`)
   const answers = latest(defined, rows)
   const shown = present(row, answers)
   const open = told(defined, answers)
@@ -169,10 +169,10 @@ export async function getShown(ctx: Context, services: Keys, id: string): Promis
   }
 }
 
-const answersTo = (form: Form<Carried>, answers: Answers): Answers =>
+const answersTo = (form: Form<CompiledCondition>, answers: Answers): Answers =>
   Object.fromEntries(Object.entries(answers).filter(([key]) => Object.hasOwn(form, key)))
 
-const fieldIn = (code: string, key: string): Field<Carried> | undefined =>
+const fieldIn = (code: string, key: string): Field<CompiledCondition> | undefined =>
   Object.values(findProcedure(code)?.forms ?? {}).flatMap((form) => form[key] ?? [])[0]
 
 /** Only entries in which whoever asks stands under this question, such as their own shifts. */
@@ -189,7 +189,7 @@ async function listNear(ctx: Context, q = ''): Promise<Choice[]> {
   const below = isAgency(post.node)
     ? searchAgencies(ctx, scope, q, 50)
     : searchOrganisations(ctx, scope, { q, limit: 50 }).then(({ items }) => items)
-  const above = (await agenciesAbove(ctx, path)) ?? trailOf(path, await superiorsOf(ctx, [path])).toReversed()
+  const above = (await agenciesAbove(ctx, path)) ?? ancestorsOf(path, await superiorsOf(ctx, [path])).toReversed()
   const found = [...(await below), ...above.filter(({ name }) => name.includes(q)).map((place) => ({ ...place, trail: '' }))]
   // A search tells long names; what is chosen is kept under the everyday one.
   const places = new Map(
@@ -259,7 +259,7 @@ export async function listChoices(
     }
   }
   if ('found' in among || 'answered' in among) {
-    const whole = caseId === undefined ? undefined : await readWhole(ctx, services, sql`k.id = ${caseId} and k.procedure = ${code}`)
+    const whole = caseId === undefined ? undefined : await readCaseDetail(ctx, services, sql`k.id = ${caseId} and k.procedure = ${code}`)
     if ('answered' in among)
       return { items: answeredTo(among.answered, whole?.life.answers ?? {}).filter(({ name }) => name.includes(q ?? '')) }
     const from = await askedFrom(ctx, whole?.organisationId ?? null)
@@ -295,11 +295,11 @@ async function findChoice(
 }
 
 /** A day that is said to be that of a shift is one on which it is held. @throws DomainError INVALID */
-function refuseOtherDay(form: Form<Carried>, answers: Answers, shift: string, until: string): void {
+function refuseOtherDay(form: Form<CompiledCondition>, answers: Answers, shift: string, until: string): void {
   const key = Object.keys(form).find((one) => form[one]?.dayOf === shift)
   if (key === undefined || answers[key] === until || answers[key] === addDays(until, -1)) return
-  const { zh, en } = dayInWords(until)
-  throw wrong(
+  const { zh, en } = formatDay(until)
+  throw validationError(
     'INVALID',
     `body.answers.${key}`,
     `这个班到${zh}就交班了，请填它当班的那天。`,
@@ -316,7 +316,7 @@ function refuseOtherDay(form: Form<Carried>, answers: Answers, shift: string, un
 export async function refuseUnlisted(
   ctx: Context,
   services: Keys,
-  form: Form<Carried>,
+  form: Form<CompiledCondition>,
   answers: Answers,
   before: Answers = {},
   organisationId: string | null = null,
@@ -331,16 +331,26 @@ export async function refuseUnlisted(
         : await ctx.query(sql`
             select id from platform.file where id = any(${added}::uuid[]) and account_id = ${ctx.caller.account?.id ?? null}`)
       if (own.length < new Set(added).size)
-        throw wrong('INVALID', `body.answers.${key}`, '没有找到这个文件，请重新上传。', 'There is no such file of yours; send it again.')
+        throw validationError(
+          'INVALID',
+          `body.answers.${key}`,
+          '没有找到这个文件，请重新上传。',
+          'There is no such file of yours; send it again.',
+        )
       if (form[key]?.pages === true && ctx.caller.post && isAgency(ctx.caller.post.node)) await leaveToOffice(ctx, added)
     }
     if (among === undefined || !isChosen(chosen)) continue
     if (Object.entries(form).some(([other]) => other < key && isChosen(answers[other]) && answers[other].entryId === chosen.entryId))
-      throw wrong('INVALID', `body.answers.${key}`, `“${chosen.name}”已经选过了。`, `“${chosen.name}” has been chosen already.`)
+      throw validationError('INVALID', `body.answers.${key}`, `“${chosen.name}”已经选过了。`, `“${chosen.name}” has been chosen already.`)
     const found = isId(chosen.entryId) ? await findChoice(ctx, services, among, chosen.entryId, organisationId, before) : undefined
     const isTheirs = !('naming' in among) || chosen.organisationId === organisationId
     if (found !== undefined && 'until' in found && typeof found.until === 'string') refuseOtherDay(form, answers, key, found.until)
     if (found?.name === chosen.name && found.organisationId === chosen.organisationId && isTheirs) continue
-    throw wrong('INVALID', `body.answers.${key}`, '这一项已经不在列表里，请重新选择。', 'This is no longer in the list; choose again.')
+    throw validationError(
+      'INVALID',
+      `body.answers.${key}`,
+      '这一项已经不在列表里，请重新选择。',
+      'This is no longer in the list; choose again.',
+    )
   }
 }

@@ -4,29 +4,29 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
 import { getShown, listShown } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addDays, dayOf } from '#rules'
 import { paperOf } from '../../../test/offices.ts'
 
 const [village, town, county] = ['甲村党支部', '甲镇党委', '甲县委']
-let place: OpenTestHouse
+let testApp: TestApp
 let people: Record<'recorder' | 'secretary' | 'town' | 'county' | 'editor' | 'director' | 'province' | 'member' | 'elsewhere', Person>
 
 beforeAll(async () => {
-  place = await openTestHouse()
+  testApp = await createTestApp()
   people = {
-    recorder: await place.signIn('RECORDER', village, { name: '白云芬' }),
-    secretary: await place.signIn('BRANCH_SECRETARY', village, { name: '李阿普' }),
-    town: await place.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' }),
-    county: await place.signIn('ORG_DEPARTMENT', county, { name: '杨志强' }),
-    editor: await place.signIn('ORG_DEPARTMENT', county, { name: '钱编导' }),
-    director: await place.signIn('ORG_DEPARTMENT', county, { name: '孙主任' }),
-    province: await place.signIn('ORG_DEPARTMENT', '省委', { name: '王海燕' }),
-    member: await place.signIn('MEMBER', village, { name: '盘文亮' }),
-    elsewhere: await place.signIn('MEMBER', '丙村党支部', { name: '张绍明' }),
+    recorder: await testApp.signIn('RECORDER', village, { name: '白云芬' }),
+    secretary: await testApp.signIn('BRANCH_SECRETARY', village, { name: '李阿普' }),
+    town: await testApp.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' }),
+    county: await testApp.signIn('ORG_DEPARTMENT', county, { name: '杨志强' }),
+    editor: await testApp.signIn('ORG_DEPARTMENT', county, { name: '钱编导' }),
+    director: await testApp.signIn('ORG_DEPARTMENT', county, { name: '孙主任' }),
+    province: await testApp.signIn('ORG_DEPARTMENT', '省委', { name: '王海燕' }),
+    member: await testApp.signIn('MEMBER', village, { name: '盘文亮' }),
+    elsewhere: await testApp.signIn('MEMBER', '丙村党支部', { name: '张绍明' }),
   }
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 type Answers = Record<string, unknown>
 const today = dayOf(new Date())
@@ -37,15 +37,15 @@ function story(procedure: string, at: string) {
   const caseId = randomUUID()
   let seen = 0
   const act = (step: string, where: string, answers?: Answers) => ({
-    params: { organisationId: place.node(where).id, caseId, entryId: randomUUID() },
+    params: { organisationId: testApp.node(where).id, caseId, entryId: randomUUID() },
     body: { step, seen, answers },
   })
   return {
     caseId,
     /** Its latest paper, such as what hangs on the board. */
-    paper: (who: Person) => paperOf(place, who, caseId, place.node(at).id),
+    paper: (who: Person) => paperOf(testApp, who, caseId, testApp.node(at).id),
     async open(who: Person, answers: Answers) {
-      const params = { organisationId: place.node(at).id, caseId }
+      const params = { organisationId: testApp.node(at).id, caseId }
       await who.call(contract.openCase, { params, body: { procedure, version: 1, answers } })
       seen = 1
     },
@@ -64,7 +64,7 @@ function story(procedure: string, at: string) {
 const titles = async (who: Person, procedure: string) => (await who.call(listShown, { query: { procedure } })).items.map(({ name }) => name)
 
 const inHand = async () => {
-  const asked = { params: { organisationId: place.node(village).id }, query: { view: 'open' as const } }
+  const asked = { params: { organisationId: testApp.node(village).id }, query: { view: 'open' as const } }
   return (await people.secretary.call(contract.listCases, asked)).items.map(({ id }) => id)
 }
 
@@ -85,11 +85,11 @@ test('an article of a village with two people is read by the secretary, the town
   expect(await told.take(secretary, '资讯：待初审', 'first', pass)).toBe('SECOND')
   expect(await told.refusal(secretary, 'second', pass), 'two reviews by one person').toBe('SAME_PERSON')
   expect(await told.take(people.town, '资讯：待复审', 'second', pass, town)).toBe('FINAL')
-  expect(await titles(place.stranger, 'article')).toEqual([])
+  expect(await titles(testApp.stranger, 'article')).toEqual([])
   expect(await inHand()).toEqual([told.caseId])
   expect(await told.take(people.county, '资讯：待终审', 'final', pass, county)).toBe('SHOWN')
   expect(await inHand(), 'nobody is waited for').toEqual([])
-  const shown = await place.stranger.call(getShown, { params: { caseId: told.caseId } })
+  const shown = await testApp.stranger.call(getShown, { params: { caseId: told.caseId } })
   expect(shown).toMatchObject({ name: article.title, organisationName: village, forms: { article } })
   expect(JSON.stringify(shown), 'what reviewers wrote').not.toContain('老李家')
 
@@ -100,8 +100,8 @@ test('an article of a village with two people is read by the secretary, the town
   expect(await told.take(people.county, null, 'recall', { reason: '是五盏灯', again: true }), 'by a superior, at the village').toBe(
     'RETURNED',
   )
-  expect((await place.stranger.refusal(getShown, { params: { caseId: told.caseId } })).status).toBe(404)
-  expect(await titles(place.stranger, 'article')).toEqual([])
+  expect((await testApp.stranger.refusal(getShown, { params: { caseId: told.caseId } })).status).toBe(404)
+  expect(await titles(testApp.stranger, 'article')).toEqual([])
 })
 
 test('what is for members is read by those here and below, and ends on its day', async () => {
@@ -111,7 +111,7 @@ test('what is for members is read by those here and below, and ends on its day',
   await told.take(people.director, '资讯：待复审', 'second', pass)
   expect(await told.take(people.province, '资讯：待终审', 'final', pass, '省委')).toBe('SHOWN_BELOW')
   expect(await titles(people.member, 'article')).toEqual(['下月集中学习安排'])
-  for (const other of [place.stranger, people.elsewhere]) expect(await titles(other, 'article')).toEqual([])
+  for (const other of [testApp.stranger, people.elsewhere]) expect(await titles(other, 'article')).toEqual([])
 })
 
 const ends = addDays(today, 2)
@@ -144,14 +144,14 @@ test('a film goes from its topic to the stations, and off by itself when its lic
   expect(await told.take(director, null, 'renew', { licence: rights.licence, ends: addDays(ends, 1) })).toBe('SHOWN')
   const other = await read('草果怎么卖')
   await other.take(editor, '党员教育片：待核授权', 'release', rights)
-  expect((await titles(place.stranger, 'film')).toSorted()).toEqual(['草果怎么卖', '草果怎么种'])
-  const { forms } = await place.stranger.call(getShown, { params: { caseId: told.caseId } })
+  expect((await titles(testApp.stranger, 'film')).toSorted()).toEqual(['草果怎么卖', '草果怎么种'])
+  const { forms } = await testApp.stranger.call(getShown, { params: { caseId: told.caseId } })
   expect(Object.keys(forms), 'neither the licence nor the reviews').toEqual(['topic', 'film'])
   expect(await other.take(maker, null, 'recall', { reason: '价格过时了', again: false })).toBe('RECALLED')
 
-  await place.passTime(new Date(`${addDays(ends, 1)}T12:00:00+08:00`))
-  expect(await titles(place.stranger, 'film'), 'on its last day').toEqual(['草果怎么种'])
-  await place.passTime(new Date(`${addDays(ends, 2)}T12:00:00+08:00`))
-  expect(await titles(place.stranger, 'film')).toEqual([])
+  await testApp.passTime(new Date(`${addDays(ends, 1)}T12:00:00+08:00`))
+  expect(await titles(testApp.stranger, 'film'), 'on its last day').toEqual(['草果怎么种'])
+  await testApp.passTime(new Date(`${addDays(ends, 2)}T12:00:00+08:00`))
+  expect(await titles(testApp.stranger, 'film')).toEqual([])
   expect(await titles(people.member, 'article'), 'the article for members ended on its own day').toEqual([])
 })

@@ -1,6 +1,6 @@
 /** What is chosen where a member goes elsewhere (`among: { found }`): a committee anywhere in the province, and a branch of that committee. */
 import { isAgency } from '#contract/roles'
-import { findNode, searchOrganisations, superiorsOf, trailOf } from '#modules/directory/organisations'
+import { findNode, searchOrganisations, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import { type Context, type Node, Scope, sql } from '#platform'
 import { isChosen, membersIn } from '#procedures'
 import type { Finder } from './choiceProviders.ts'
@@ -14,7 +14,7 @@ export const transfersMembers = ({ kind }: { kind: string }): boolean => committ
 /** The nearest committee at or above an organisation. */
 export async function committeeOf(ctx: Context, node: Node): Promise<Node | undefined> {
   if (transfersMembers(node)) return node
-  const above = trailOf(node.path, await superiorsOf(ctx, [node.path])).findLast(transfersMembers)
+  const above = ancestorsOf(node.path, await superiorsOf(ctx, [node.path])).findLast(transfersMembers)
   return above && findNode(ctx, above.id)
 }
 
@@ -43,9 +43,9 @@ export const committees: Finder = async (ctx, { from, q = '', id }) => {
     rows.map(({ path }) => path),
   )
   const found = rows.flatMap((row) => {
-    const above = transfersMembers(row) ? row : trailOf(row.path, superiors).findLast(transfersMembers)
+    const above = transfersMembers(row) ? row : ancestorsOf(row.path, superiors).findLast(transfersMembers)
     if (above === undefined || (id !== undefined && above !== row)) return []
-    const trail = trailOf(above.path, superiors).slice(1)
+    const trail = ancestorsOf(above.path, superiors).slice(1)
     const reason = above === row ? {} : { reason: { zh: `下辖${row.name}`, en: `above ${row.name}` } }
     return [
       {

@@ -11,17 +11,17 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import * as contract from '#contract/core/cases'
 import { listNotifications } from '#contract/portal/notifications'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
-import { doPortion, sql, transact } from '#platform'
+import { type TestApp, createTestApp, type Person } from '#test-app'
+import { runJobBatch, sql, transact } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { remindMembers } from './workflow/reminders.ts'
-import { doWhole } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/passTime.ts'
 
 const today = dayOf(new Date())
 const year = today.slice(0, 4)
 const branch = '甲村党支部'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let recorder: Person
 let superior: Person
@@ -29,27 +29,27 @@ let members: Person[]
 let roster: { memberId: string; name: string }[]
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  const ids = await place.addMembers(branch, 10)
-  const names = await place.inside((ctx) => ctx.query(sql<{ id: string; name: string }>`select id, name from members.member`))
+  testApp = await createTestApp()
+  const ids = await testApp.addMembers(branch, 10)
+  const names = await testApp.inside((ctx) => ctx.query(sql<{ id: string; name: string }>`select id, name from members.member`))
   roster = ids.map((memberId) => ({ memberId, name: names.find(({ id }) => id === memberId)?.name ?? '' }))
-  secretary = await place.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: one(0).memberId })
-  recorder = await place.signIn('RECORDER', branch, { name: '白云芬', memberId: one(1).memberId })
-  superior = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '罗书记' })
+  secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: one(0).memberId })
+  recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬', memberId: one(1).memberId })
+  superior = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '罗书记' })
   // Whoever wrote the roster holds a post there too.
-  await place.inside((ctx) =>
+  await testApp.inside((ctx) =>
     ctx.query(
       sql`update platform.post set until_day = platform.today() - 1 where role = 'BRANCH_SECRETARY' and account_id <> ${secretary.accountId}`,
     ),
   )
   members = []
-  for (const { memberId, name } of roster) members.push(await place.signIn('MEMBER', branch, { name, memberId }))
+  for (const { memberId, name } of roster) members.push(await testApp.signIn('MEMBER', branch, { name, memberId }))
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const one = (n: number) => roster[n] ?? { memberId: '', name: '' }
-const member = (n: number): Person => members[n] ?? place.stranger
-const organisationId = () => place.node(branch).id
+const member = (n: number): Person => members[n] ?? testApp.stranger
+const organisationId = () => testApp.node(branch).id
 const item = (owner: number, more: object = {}) => ({
   procedure: 'rectification',
   version: 1,
@@ -70,7 +70,7 @@ const own = (caseId: string, name: string, answers: Record<string, unknown>) => 
   body: { step: name, answers, seen: 99 },
 })
 const asked = async (by: Person) => {
-  await place.catchUp()
+  await testApp.catchUp()
   return (await by.call(listNotifications)).items.filter(({ kind }) => kind === 'cases.toHandle').length
 }
 
@@ -109,7 +109,7 @@ describe('what is put right', () => {
     const note = step(id, 'follow', { note: '问过四户' })
     await recorder.call(contract.takeStep, note)
     expect((await recorder.call(contract.takeStep, note)).entries).toHaveLength(5)
-    const at = { organisationId: place.node('甲镇党委').id, caseId: id, entryId: randomUUID() }
+    const at = { organisationId: testApp.node('甲镇党委').id, caseId: id, entryId: randomUUID() }
     const done = { params: at, body: { step: 'verify', answers: { verdict: '查过，属实' }, seen: 5 } }
     expect(await superior.call(contract.takeStep, done)).toMatchObject({ end: 'done', stateWords: { zh: '已核实' } })
   })
@@ -128,19 +128,19 @@ describe('what is put right', () => {
   test('is listed by year, for everybody of the branch and nobody else', async () => {
     const id = await write(2, { year: '2021', problem: '学习少' })
     expect(await list(member(9), { view: 'all', filed: '2021' })).toMatchObject([{ id, said: { problem: '学习少', owner: one(2) } }])
-    const other = await place.signIn('BRANCH_SECRETARY', '乙村党支部')
+    const other = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
     expect(await other.refusal(contract.getCase, { params: { organisationId: organisationId(), caseId: id } })).toMatchObject({
       status: 404,
     })
-    const elsewhere = { organisationId: place.node('乙村党支部').id, caseId: id }
+    const elsewhere = { organisationId: testApp.node('乙村党支部').id, caseId: id }
     expect(await other.refusal(contract.getCase, { params: elsewhere })).toMatchObject({ status: 404 })
     expect(await member(9).refusal(contract.takeStep, step(id, 'finish', { done: '好' }))).toMatchObject({ status: 403 })
   })
 
   test('a member of the superior does not find it from there', async () => {
     await write(6)
-    const above = await place.signIn('MEMBER', '甲镇党委')
-    const params = { organisationId: place.node('甲镇党委').id }
+    const above = await testApp.signIn('MEMBER', '甲镇党委')
+    const params = { organisationId: testApp.node('甲镇党委').id }
     for (const query of [{ q: one(6).name }, { view: 'open' as const }])
       expect((await above.call(contract.listCases, { params, query })).items).toEqual([])
     expect((await superior.call(contract.listCases, { params, query: { q: one(6).name } })).items).toHaveLength(1)
@@ -173,10 +173,10 @@ describe('what is put right', () => {
 
   test('reminds its owner before it is due, once at each distance and never by night', async () => {
     await write(8)
-    await place.catchUp()
+    await testApp.catchUp()
     expect((await member(8).call(listNotifications)).items.map(({ kind }) => kind)).toEqual(['cases.moved'])
     const remindAt = (moment: string) =>
-      transact(place.house.jobsPool, (ctx) => remindMembers(ctx, place.house.services), { now: new Date(moment) })
+      transact(testApp.app.jobsPool, (ctx) => remindMembers(ctx, testApp.app.services), { now: new Date(moment) })
     const told = async () => (await member(8).call(listNotifications)).items.filter(({ kind }) => kind === 'cases.due').length
     await remindAt(`${today}T22:00:00+08:00`)
     expect(await told()).toBe(0)
@@ -190,9 +190,9 @@ describe('what is put right', () => {
 
   test('comes to the branch when its day has passed, and stays there', async () => {
     const id = await write(6, { dueOn: today })
-    await place.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
+    await testApp.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
     const keepTime = async () => {
-      await doWhole(place.house, 'cases.keepTime')
+      await runJobToEnd(testApp.app, 'cases.keepTime')
     }
     const late = step(id, 'change', item(6, { year: '2020', dueOn: '2020-12-31' }).answers)
     await recorder.call(contract.takeStep, late)
@@ -200,16 +200,16 @@ describe('what is put right', () => {
     await keepTime()
     expect((await list(recorder)).map((row) => row.id)).toContain(id)
     expect(
-      (await superior.call(contract.listCases, { params: { organisationId: place.node('甲镇党委').id } })).items.map((row) => row.id),
+      (await superior.call(contract.listCases, { params: { organisationId: testApp.node('甲镇党委').id } })).items.map((row) => row.id),
     ).not.toContain(id)
   })
 
   test('of before moves here with every note and day, and so do promises', async () => {
-    const { county, path, id: organisation } = place.node(branch)
+    const { county, path, id: organisation } = testApp.node(branch)
     const [open, verified, promise] = [randomUUID(), randomUUID(), randomUUID()]
     const migration = (name: string) => readFileSync(new URL(`../../party-life/reviews/migrations/${name}`, import.meta.url), 'utf8')
     const before = migration('001_reviews.sql').matchAll(/create table reviews\.(?:rectification|promise|follow_up) \([\s\S]*?\n\);/g)
-    const owner = new pg.Client({ connectionString: place.url })
+    const owner = new pg.Client({ connectionString: testApp.url })
     await owner.connect()
     await owner.query([...before].join('\n'))
     const { memberId, name } = one(7)
@@ -239,7 +239,7 @@ describe('what is put right', () => {
     expect(rows).toHaveLength(3)
     // A job that was done and not written off is done again.
     for (const { payload } of [...rows, ...rows])
-      for (const job of place.house.jobs) if (job.name === 'cases.openPast') await doPortion(place.house.jobsPool, job, payload)
+      for (const job of testApp.app.jobs) if (job.name === 'cases.openPast') await runJobBatch(testApp.app.jobsPool, job, payload)
     expect((await list(recorder, { view: 'all', filed: '2022' })).map(({ id }) => id).toSorted()).toEqual([open, verified].toSorted())
     const lifeOf = async (caseId: string) => {
       const whole = await recorder.call(contract.getCase, { params: { organisationId: organisation, caseId } })

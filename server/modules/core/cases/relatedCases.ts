@@ -3,7 +3,7 @@ import { addJob, type Context, DomainError, type Event, hashOf, idOf, type Job, 
 import { list, membersIn, partsOf } from '#procedures'
 import { procedures } from '#procedures/definitions'
 import { moveByItself } from './workflow/applyStep.ts'
-import { chosenBy, readWhole, type Whole } from './caseDetail.ts'
+import { chosenBy, readCaseDetail, type CaseDetail } from './caseDetail.ts'
 
 type Keys = Pick<Services, 'secrets'>
 
@@ -11,7 +11,7 @@ type Keys = Pick<Services, 'secrets'>
  * Places are given one after another, so that two people never get the last one, and nobody two. Whoever can be given one at any time stands on the waiting
  * list, and comes before whoever has just asked. @throws DomainError WRONG_STATE
  */
-export async function refuseFull(ctx: Context, services: Keys, whole: Whole, step: string): Promise<void> {
+export async function refuseFull(ctx: Context, services: Keys, whole: CaseDetail, step: string): Promise<void> {
   const { steps, states } = whole.defined
   const { room, to, anytime } = steps[step] ?? {}
   if (room === undefined) return
@@ -82,7 +82,7 @@ export const follow = (services: Services): Job => ({
   name: 'cases.follow',
   async work(ctx, payload) {
     const { county, id, step, entryId } = payload as { county: string; id: string; step: string; entryId: string }
-    const whole = await readWhole(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
+    const whole = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
     if (!whole.rows.some((row) => row.id === entryId)) await moveByItself(ctx, services, whole, step, entryId)
   },
 })

@@ -10,16 +10,16 @@ import {
   type Context,
   DomainError,
   handle,
-  type Handled,
+  type RouteHandler,
   handleReading,
   handleWithSecret,
   hashOf,
   idOf,
   type Node,
-  type Sentence,
+  type LocalizedText,
   type Services,
   sql,
-  wrong,
+  validationError,
 } from '#platform'
 import { areaOf, findPlaces } from '#modules/directory/agencies'
 import { holds, isAgency } from '#contract/roles'
@@ -41,7 +41,7 @@ import { listOpenable, openingSide } from './openable.ts'
 import { asApplicant, asMember, asOffice, asOneself, filedAbout } from './workflow/parties.ts'
 import { getShown, listChoices, listShown } from './publicCases.ts'
 import { readAt, take } from './workflow/takeStep.ts'
-import { latest, readWhole, type Whole } from './caseDetail.ts'
+import { latest, readCaseDetail, type CaseDetail } from './caseDetail.ts'
 
 type Case = ReturnsOf<typeof contract.getMyCase>
 type Opening = BodyOf<typeof contract.openMyCase>
@@ -55,7 +55,7 @@ const offeredIn = (zone: Services['zone']) =>
       return { ...rowOf(defined), spelt: `${pinyin} ${initials}` }
     })
 
-export function routes(services: Services): Handled[] {
+export function routes(services: Services): RouteHandler[] {
   let offered: ReturnType<typeof offeredIn> | undefined
   /**
    * In the walls of the caller's own person, whose record is made when they ask for something for the first time: at a party organisation as a member, else in the
@@ -68,10 +68,11 @@ export function routes(services: Services): Handled[] {
   }
 
   /** One's own case: asked for, or to be done by oneself. */
-  const readOwn = (ctx: Context, caseId: string, lock = false) => readWhole(ctx, services, sql`k.id = ${caseId} and ${isOwn(ctx)}`, lock)
+  const readOwn = (ctx: Context, caseId: string, lock = false) =>
+    readCaseDetail(ctx, services, sql`k.id = ${caseId} and ${isOwn(ctx)}`, lock)
 
   /** What is sent again does nothing, but is answered with the case as it is now. @throws DomainError NOT_FOUND */
-  async function shownAgain(ctx: Context, whole: Whole): Promise<void> {
+  async function shownAgain(ctx: Context, whole: CaseDetail): Promise<void> {
     const follows = consequencesOf(whole.procedure)
     if (await follows?.isApart?.(ctx, whole)) throw new DomainError('NOT_FOUND')
     await follows?.seen?.(ctx, services, whole)
@@ -100,7 +101,7 @@ export function routes(services: Services): Handled[] {
     answer.kept(await services.files.openHeld(ctx, fileId), file.name)
   }
 
-  async function ofOffice(ctx: Context, operation: Operation, whole: Whole) {
+  async function ofOffice(ctx: Context, operation: Operation, whole: CaseDetail) {
     ctx.audit({ operation: operation.id, county: whole.county, subjectId: whole.applicantId ?? filedAbout(whole) ?? null, rows: 1 })
     await consequencesOf(whole.procedure)?.seen?.(ctx, services, whole)
   }
@@ -160,11 +161,11 @@ export function routes(services: Services): Handled[] {
       }),
     ),
     handleWithSecret(contract.followCase, services, findBySecret(services), async (ctx) => {
-      const whole = await readWhole(ctx, services, sql`k.id = ${ctx.caller.record}`)
+      const whole = await readCaseDetail(ctx, services, sql`k.id = ${ctx.caller.record}`)
       return present(ctx, whole, { ...asApplicant(whole), bySecret: true })
     }),
     handleWithSecret(contract.takeFollowedStep, services, findBySecret(services, true), async (ctx, { params, body }) => {
-      const whole = await readWhole(ctx, services, sql`k.id = ${ctx.caller.record}`, true)
+      const whole = await readCaseDetail(ctx, services, sql`k.id = ${ctx.caller.record}`, true)
       const next = await take(ctx, services, whole, asApplicant(whole), params.entryId, body, null)
       return present(ctx, next, { ...asApplicant(next), bySecret: true })
     }),
@@ -218,7 +219,7 @@ export function routes(services: Services): Handled[] {
       )
     }),
     handle(contract.takeSteps, async (ctx, { node, params, body }) => {
-      const items: { caseId: string; done: boolean; why: Sentence | null }[] = []
+      const items: { caseId: string; done: boolean; why: LocalizedText | null }[] = []
       // Held in one order, so that two who take many at once do not wait for each other.
       await ctx.query(
         sql`select id from cases.case where id = any(${body.cases.map(({ caseId }) => caseId)}::uuid[]) order by id for update`,
@@ -263,7 +264,8 @@ async function asSelf(ctx: Context, opening: BodyOf<typeof contract.openMyCase>)
   return { opening: { ...opening, answers }, side }
 }
 
-const forMembers = () => wrong('INVALID', 'body.procedure', '这件事由党员向所在党支部申请。', 'Members ask their own branch for this.')
+const forMembers = () =>
+  validationError('INVALID', 'body.procedure', '这件事由党员向所在党支部申请。', 'Members ask their own branch for this.')
 
 /** The branch of a member who asks for something there. @throws DomainError INVALID for somebody who is in none */
 async function ownBranch(ctx: Context): Promise<Node> {

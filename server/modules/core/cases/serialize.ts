@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import { findPlaces, isStaffed } from '#modules/directory/agencies'
 import type { Case } from '#contract/core/cases'
-import { type Context, type Sentence, sql } from '#platform'
+import { type Context, type LocalizedText, sql } from '#platform'
 import {
   type Answers,
   type Clock,
@@ -21,20 +21,20 @@ import {
   waitsFor,
   timeOf,
 } from '#procedures'
-import { changesBetween, dayInWords, dayOf, maskIdentity, maskPhone } from '#rules'
+import { changesBetween, formatDay, dayOf, maskIdentity, maskPhone } from '#rules'
 import { itsKind } from './measures.ts'
 import { casesOfPerson } from './otherCases.ts'
 import { memberOn, type Reader } from './workflow/parties.ts'
-import { definitionOf, type Whole, whoseIn } from './caseDetail.ts'
+import { definitionOf, type CaseDetail, whoseIn } from './caseDetail.ts'
 
 /** Who is kept out of a case nobody is shown. */
-export function withoutApart({ defined }: Pick<Whole, 'defined'>, answers: Answers): Answers {
+export function withoutApart({ defined }: Pick<CaseDetail, 'defined'>, answers: Answers): Answers {
   const { [defined.apart ?? '']: _apart, ...shown } = answers
   return shown
 }
 
 /** Numbers of people are shown by their ends until somebody says why they need them. */
-export function masked({ defined }: Pick<Whole, 'defined'>, answers: Answers): Answers {
+export function masked({ defined }: Pick<CaseDetail, 'defined'>, answers: Answers): Answers {
   const accounts = new Set(
     Object.values(defined.forms).flatMap((form) => Object.entries(form).flatMap(([key, { type }]) => (type === 'account' ? [key] : []))),
   )
@@ -46,20 +46,23 @@ export function masked({ defined }: Pick<Whole, 'defined'>, answers: Answers): A
   )
 }
 
-const opened: Sentence = { zh: '申请', en: 'Applied' }
-const written: Sentence = { zh: '写下', en: 'Written down' }
-const byReceipt: Sentence = { zh: '凭回执办理', en: 'by the receipt' }
-const you: Sentence = { zh: '您', en: 'you' }
-const theApplicant: Sentence = { zh: '申请人', en: 'the applicant' }
-const theReporter: Sentence = { zh: '反映人', en: 'whoever reported it' }
-const reported: Sentence = { zh: '反映', en: 'Reported' }
-const machine: Sentence = { zh: '系统自动办理', en: 'done by the system' }
-const provisional: Sentence = { zh: '（当年节假日公布后再核定）', en: ' (to be confirmed when the holidays of that year are published)' }
+const opened: LocalizedText = { zh: '申请', en: 'Applied' }
+const written: LocalizedText = { zh: '写下', en: 'Written down' }
+const byReceipt: LocalizedText = { zh: '凭回执办理', en: 'by the receipt' }
+const you: LocalizedText = { zh: '您', en: 'you' }
+const theApplicant: LocalizedText = { zh: '申请人', en: 'the applicant' }
+const theReporter: LocalizedText = { zh: '反映人', en: 'whoever reported it' }
+const reported: LocalizedText = { zh: '反映', en: 'Reported' }
+const machine: LocalizedText = { zh: '系统自动办理', en: 'done by the system' }
+const provisional: LocalizedText = {
+  zh: '（当年节假日公布后再核定）',
+  en: ' (to be confirmed when the holidays of that year are published)',
+}
 
-const dated = (day: string | null): Sentence => (day === null ? { zh: '', en: '' } : dayInWords(day, ''))
+const dated = (day: string | null): LocalizedText => (day === null ? { zh: '', en: '' } : formatDay(day, ''))
 
 /** 自2026年3月10日起15个工作日，到2026年3月31日。 */
-function clockInWords({ since, time, within, due, stops, stopped }: Clock, county: string): Sentence {
+function clockInWords({ since, time, within, due, stops, stopped }: Clock, county: string): LocalizedText {
   const span = timeInWords(time)
   const source = sourceOf(within)
   if (since === null) return { zh: `受理后${span.zh}。依据：${source.zh}`, en: `${span.en} from its acceptance. Source: ${source.en}` }
@@ -70,7 +73,7 @@ function clockInWords({ since, time, within, due, stops, stopped }: Clock, count
     }
   const unsure = due.provisional ? provisional : { zh: '', en: '' }
   const skipped = stops.filter(({ from, until }) => from !== until)
-  const spans = (to: string, language: keyof Sentence) =>
+  const spans = (to: string, language: keyof LocalizedText) =>
     skipped.map(({ from, until }) => `${dated(from)[language]}${to}${dated(until)[language]}`)
   const without =
     skipped.length === 0
@@ -88,7 +91,7 @@ function clockInWords({ since, time, within, due, stops, stopped }: Clock, count
 }
 
 /** What each entry says to this reader: what offices keep to themselves is not for the applicant. */
-export function toldTo(whole: Whole, reader: Reader): Answers[] {
+export function toldTo(whole: CaseDetail, reader: Reader): Answers[] {
   const { defined, rows } = whole
   return rows.map(({ step, answers }) => {
     if (!reader.own) return masked(whole, answers)
@@ -101,7 +104,7 @@ export function toldTo(whole: Whole, reader: Reader): Answers[] {
 function staffingNotice(
   turns: readonly { side: string; nodeId: string; standsInFor: string | null; unstaffed: boolean }[],
   names: ReadonlyMap<string, string>,
-): { notice?: Sentence } {
+): { notice?: LocalizedText } {
   const stranded = turns.find(({ side }) => turns.every((turn) => turn.side !== side || turn.unstaffed))
   if (stranded !== undefined) {
     const name = names.get(stranded.nodeId)
@@ -116,7 +119,7 @@ function staffingNotice(
   return { notice: { zh: `本环节由${standIn}代${own}办理。`, en: `${standIn} handles this step on behalf of ${own}.` } }
 }
 
-export async function present(ctx: Context, whole: Whole, reader: Reader): Promise<z.output<typeof Case>> {
+export async function present(ctx: Context, whole: CaseDetail, reader: Reader): Promise<z.output<typeof Case>> {
   const { defined, life, rows, offices, id, county, number } = whole
   const state = defined.states[stateOf(life)]
   const today = dayOf(ctx.now)
@@ -134,7 +137,7 @@ export async function present(ctx: Context, whole: Whole, reader: Reader): Promi
   const asker = reader.own ? you : defined.sealed === true ? theReporter : theApplicant
   // People of different units do not know each other by name.
   const isJoint = defined.agencies === true && whoseIn(defined).length > 0
-  const by = ({ side, nodeId, accountId, byName }: Whole['rows'][number]): Sentence => {
+  const by = ({ side, nodeId, accountId, byName }: CaseDetail['rows'][number]): LocalizedText => {
     const name = names.get(nodeId ?? '')
     const signed = isJoint && name !== undefined ? `${name} ${byName}` : (byName ?? '')
     if (byName !== null) return { zh: signed, en: signed }
@@ -236,8 +239,8 @@ export async function present(ctx: Context, whole: Whole, reader: Reader): Promi
 export const timeOfDay = (moment: Date | string): string => new Date(new Date(moment).getTime() + 8 * 3_600_000).toISOString().slice(11, 16)
 
 /** The cases that one thing in life has begun so far. */
-async function partsOf(ctx: Context, { county, id }: Whole): Promise<NonNullable<z.output<typeof Case>['parts']>> {
-  const parts = await ctx.query(sql<Pick<Whole, 'id' | 'number' | 'procedure' | 'version'> & { state: string }>`
+async function partsOf(ctx: Context, { county, id }: CaseDetail): Promise<NonNullable<z.output<typeof Case>['parts']>> {
+  const parts = await ctx.query(sql<Pick<CaseDetail, 'id' | 'number' | 'procedure' | 'version'> & { state: string }>`
     select id, number, procedure, version, state from cases.case k
     where county = ${county} and about_id = ${id} and ${itsKind} = 'service' order by opened_on, procedure`)
   return parts.map(({ procedure, version, state, ...part }) => {
@@ -247,7 +250,7 @@ async function partsOf(ctx: Context, { county, id }: Whole): Promise<NonNullable
 }
 
 /** Other open cases of the same people for the same thing; of an item, also those granted within the time that a grant looks back on. */
-async function numbersAlike(ctx: Context, { county, id, procedure, defined: { states } }: Whole): Promise<string[]> {
+async function numbersAlike(ctx: Context, { county, id, procedure, defined: { states } }: CaseDetail): Promise<string[]> {
   const { n: days } = timeOf('SVC-EARLIER.paid', { on: dayOf(ctx.now), at: county })
   const granted = kindOf(procedure) === 'service' ? Object.keys(states).filter((state) => states[state]?.end === 'done') : []
   const found = await casesOfPerson(

@@ -8,7 +8,7 @@ import { getFollowedPaper } from '#contract/core/caseDocuments'
 import * as contract from '#contract/core/cases'
 import { listWhoLooked, requestCode } from '#contract/portal/identity'
 import { getPackageKeys, packageType, putDeviceKey, putPackage } from '#contract/portal/packages'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { checkCharacter, dayOf } from '#rules'
 import { fillOffices } from '../../../test/offices.ts'
@@ -18,24 +18,24 @@ const townId = agencyId(town)
 const civilId = agencyId(county, 'CIVIL_AFFAIRS')
 const secret = 'K7P29QXM4T'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let clerk: Person
 let chief: Person
 let head: Person
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await fillOffices(place)
+  testApp = await createTestApp()
+  await fillOffices(testApp)
   clerk = await at('CASE_OFFICER', townId, '罗窗口')
   chief = await at('AGENCY_HEAD', townId, '镇主任')
   head = await at('AGENCY_HEAD', civilId, '马局长')
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 async function at(role: 'CASE_OFFICER' | 'AGENCY_HEAD', agency: string, name: string): Promise<Person> {
-  const node = await place.inside((ctx) => place.house.services.hierarchy.find(ctx, agency))
+  const node = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, agency))
   if (node === undefined) throw new Error('no such agency')
-  return place.signIn(role, node, { name })
+  return testApp.signIn(role, node, { name })
 }
 
 let made = 0
@@ -57,7 +57,7 @@ const card = (name: string, born?: number) => ({
   areaCode: village,
   answers: { person: called(name, numberOf(born)) },
 })
-const resident = (name: string) => place.signIn('MEMBER', '甲村党支部', { name })
+const resident = (name: string) => testApp.signIn('MEMBER', '甲村党支部', { name })
 const opens = (person: Person, body: ReturnType<typeof subsidy> & { secret?: string }) =>
   person.call(contract.openMyCase, { params: { caseId: randomUUID() }, body })
 const step = (agency: string, caseId: string, name: string, answers: Record<string, unknown> = {}, seen = 99) => ({
@@ -97,10 +97,10 @@ describe('nobody handles their own case', () => {
 
 // Was: a branch wrote one down, and every member of it read the identity number and the account.
 test('what is asked of a place is no matter of a party organisation', async () => {
-  const branch = place.node('甲村党支部').id
+  const branch = testApp.node('甲村党支部').id
   const params = { organisationId: branch, caseId: randomUUID() }
   for (const role of ['RECORDER', 'BRANCH_SECRETARY'] as const) {
-    const officer = await place.signIn(role, '甲村党支部')
+    const officer = await testApp.signIn(role, '甲村党支部')
     expect(await officer.refusal(contract.openCase, { params, body: subsidy('盘阿公') })).toMatchObject({ code: 'NOT_ALLOWED' })
   }
 })
@@ -114,7 +114,7 @@ test('erased, a case no longer says who asked, and they are still told who had l
   const before = (await author.call(listWhoLooked)).items.length
   await chief.call(contract.eraseCase, { params, purpose: '清除' })
   expect((await author.call(listWhoLooked)).items.length).toBe(before + 1)
-  const left = await place.inside((ctx) =>
+  const left = await testApp.inside((ctx) =>
     ctx.query(sql`select from cases.entry where case_id = ${id} and account_id is not null
       union all select from persons.person p join platform.account a on a.person_id = p.id where a.id = ${author.accountId} and p.identity_sealed is not null`),
   )
@@ -125,26 +125,26 @@ test('guesses of a stranger elsewhere do not shut the holder of a receipt out, a
   const { number, entries } = await opens(await resident('盘纸'), { ...subsidy('盘纸'), secret })
   const params = { number, entryId: entries[0]?.id ?? '' }
   const wrong = { params, secret: 'AAAAAAAAAA', from: '10.2.2.2' }
-  for (let n = 0; n < 21; n += 1) await place.stranger.ask(getFollowedPaper, wrong)
-  expect((await place.stranger.ask(getFollowedPaper, { params, secret, from: '10.1.1.1' })).status).toBe(200)
+  for (let n = 0; n < 21; n += 1) await testApp.stranger.ask(getFollowedPaper, wrong)
+  expect((await testApp.stranger.ask(getFollowedPaper, { params, secret, from: '10.1.1.1' })).status).toBe(200)
   const guess = { ...wrong, params: { number, entryId: randomUUID() }, body: { step: 'withdraw', answers: {}, seen: 1 } }
-  expect((await place.stranger.refusal(contract.takeFollowedStep, guess)).code).toBe('TOO_MANY_ATTEMPTS')
+  expect((await testApp.stranger.refusal(contract.takeFollowedStep, guess)).code).toBe('TOO_MANY_ATTEMPTS')
 })
 
 test('whoever has only the telephone of somebody who asked for their mother does not read the case', async () => {
   const phone = '19777000001'
   const enter = async (more: object) => {
-    await place.stranger.call(requestCode, { body: { phone } })
-    const code = /\d{6}/.exec(place.messages.findLast((message) => message.phone === phone)?.text ?? '')?.[0] ?? ''
+    await testApp.stranger.call(requestCode, { body: { phone } })
+    const code = /\d{6}/.exec(testApp.messages.findLast((message) => message.phone === phone)?.text ?? '')?.[0] ?? ''
     const deviceId = randomUUID()
     const payload = { phone, code, deviceId, deviceName: '红米', ...more }
-    const answer = await place.house.app.inject({ method: 'POST', url: '/api/sign-in', payload })
+    const answer = await testApp.app.http.inject({ method: 'POST', url: '/api/sign-in', payload })
     const [cookie = ''] = String(answer.headers['set-cookie']).split(';')
     return { status: answer.statusCode, headers: { cookie, 'x-device-id': deviceId } }
   }
   const { headers } = await enter({ name: '阿香' })
   const body = subsidy('盘阿婆')
-  const opened = await place.house.app.inject({ method: 'PUT', url: `/api/me/cases/${randomUUID()}`, headers, payload: body })
+  const opened = await testApp.app.http.inject({ method: 'PUT', url: `/api/me/cases/${randomUUID()}`, headers, payload: body })
   expect(opened.statusCode).toBe(200)
   expect((await enter({})).status).toBe(400)
   expect((await enter({ idEnd: '0000' })).status).toBe(401)

@@ -1,6 +1,6 @@
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   {
     table: 'cases.case',
     placement: 'distributed',

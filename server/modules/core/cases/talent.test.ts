@@ -6,40 +6,40 @@ import { getMyCertificate } from '#contract/core/certificates'
 import { getProcedure } from '#contract/core/procedures'
 import { getMyTalentCard } from '#contract/public-services/talents'
 import { getShown, listShown } from '#contract/core/publicCases'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { checkCharacter } from '#rules'
 import { type Desk, chosen, deskAt, deskOf, fillOffices, paperOf } from '../../../test/offices.ts'
-import { doWhole } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/passTime.ts'
 
 const [province, prefecture, county] = ['530000000000', '532500000000', '532530000000']
-let place: OpenTestHouse
+let testApp: TestApp
 let desks: Record<'employer' | 'county' | 'prefecture' | 'province' | 'reviewer' | 'head', Desk>
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await fillOffices(place)
+  testApp = await createTestApp()
+  await fillOffices(testApp)
   desks = {
-    employer: await deskAt(place, '赵卫健', county, 'HEALTH'),
-    county: await deskAt(place, '钱人社', county, 'LABOUR'),
-    prefecture: await deskAt(place, '孙州人社', prefecture, 'LABOUR'),
-    province: await deskAt(place, '李省人社', province, 'LABOUR'),
-    reviewer: await deskAt(place, '吴省人社', province, 'LABOUR'),
-    head: await deskAt(place, '周厅长', province, 'LABOUR', 'AGENCY_HEAD'),
+    employer: await deskAt(testApp, '赵卫健', county, 'HEALTH'),
+    county: await deskAt(testApp, '钱人社', county, 'LABOUR'),
+    prefecture: await deskAt(testApp, '孙州人社', prefecture, 'LABOUR'),
+    province: await deskAt(testApp, '李省人社', province, 'LABOUR'),
+    reviewer: await deskAt(testApp, '吴省人社', province, 'LABOUR'),
+    head: await deskAt(testApp, '周厅长', province, 'LABOUR', 'AGENCY_HEAD'),
   }
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const line = '李医生，县人民医院儿科主任医师'
 /** @param n which of the people nobody can be */
 const apply = async (n: number, more: object = {}) => {
   const digits = `5300001900010100${n}`
   const person = { name: '李医生', identityNumber: `${digits}${checkCharacter(digits)}`, phone: '' }
-  const employer = await chosen(place, desks.employer.organisationId)
+  const employer = await chosen(testApp, desks.employer.organisationId)
   const answers = { person, civil: false, programme: 'DOCTOR', line, employer, work: '十二年看了六万名儿童', ...more }
   return { params: { caseId: randomUUID() }, body: { procedure: 'talent', version: 1, areaCode: '532530102000', answers } }
 }
-const resident = (name: string) => place.signIn('MEMBER', '丙村党支部', { name })
+const resident = (name: string) => testApp.signIn('MEMBER', '丙村党支部', { name })
 /** As far as the public notice. */
 async function noticed(name: string, n: number): Promise<{ id: string; applicant: Person }> {
   const applicant = await resident(name)
@@ -60,11 +60,11 @@ async function noticed(name: string, n: number): Promise<{ id: string; applicant
 }
 /** So many days later, as the machine sees it. */
 async function later(caseId: string, days: number): Promise<void> {
-  await place.inside(async (ctx) => {
+  await testApp.inside(async (ctx) => {
     await ctx.query(sql`update cases.entry set on_day = on_day - ${days}::int where case_id = ${caseId}`)
     await ctx.query(sql`update cases.case set look_on = platform.today() where id = ${caseId}`)
   })
-  await doWhole(place.house, 'cases.keepTime')
+  await runJobToEnd(testApp.app, 'cases.keepTime')
 }
 const stands = async (who: Person, caseId: string) => (await who.call(contract.getMyCase, { params: { caseId } })).stateWords.zh
 
@@ -107,15 +107,15 @@ test('who is a civil servant cannot apply, and nobody applies twice a year', asy
 
 test('from the application to the award, and each year until the support ends', async () => {
   const { id, applicant } = await noticed('李医生', 3)
-  const [notice] = (await place.stranger.call(listShown, { query: { procedure: 'talent' } })).items
+  const [notice] = (await testApp.stranger.call(listShown, { query: { procedure: 'talent' } })).items
   expect(notice).toMatchObject({ id, name: line, organisationName: '云南省人力资源和社会保障厅' })
-  const read = await place.stranger.call(getShown, { params: { caseId: id } })
+  const read = await testApp.stranger.call(getShown, { params: { caseId: id } })
   expect(read.forms, 'two answers and no more').toEqual({ apply: { programme: 'DOCTOR', line } })
   await later(id, 12)
   expect(await desks.province.waiting(), 'whoever chose them does not award it').toEqual([])
   expect(await desks.head.waiting()).toEqual(['申报兴滇英才支持计划：公示期满，待审定'])
   await desks.head.take(id, 'award', { decision: '12月1日，云人才〔2026〕8号' })
-  expect(await paperOf(place, applicant, id)).toMatch(/入选通知书.*同志：.*您入选.*专项.*云人才〔2026〕8号/s)
+  expect(await paperOf(testApp, applicant, id)).toMatch(/入选通知书.*同志：.*您入选.*专项.*云人才〔2026〕8号/s)
   await desks.employer.take(id, 'sign')
   for (const year of ['第一年', '第二年', '第三年', '第四年']) {
     await later(id, 370)
@@ -146,7 +146,7 @@ test('where an objection is upheld the applicant is heard before it ends', async
   await applicant.call(contract.moveMyCase, { params: { caseId: id, entryId: randomUUID() }, body: explain })
   await desks.province.take(id, 'disqualify', { reason: '说明与出版社的证明不符' })
   expect(await stands(applicant, id)).toBe('未入选')
-  expect((await place.stranger.call(listShown, { query: { procedure: 'talent' } })).items).toEqual([])
+  expect((await testApp.stranger.call(listShown, { query: { procedure: 'talent' } })).items).toEqual([])
 })
 
 test('the card comes with the agreement, says what may be claimed and why, and ends with the support', async () => {
@@ -161,7 +161,7 @@ test('the card comes with the agreement, says what may be claimed and why, and e
   await desks.head.take(id, 'award', { decision: '云人才8号' })
   expect(await refused('SCHOOL')).toContain('没有有效的人才服务卡')
   await desks.employer.take(id, 'sign')
-  expect(await paperOf(place, applicant, id)).toMatch(/人才服务卡.*专项名医.*有效期/s)
+  expect(await paperOf(testApp, applicant, id)).toMatch(/人才服务卡.*专项名医.*有效期/s)
   const matched = (await card())?.policies.filter(({ holds }) => holds)
   expect(matched?.map(({ code }) => code)).toEqual(['HEALTH', 'RESIDENCE', 'SCHOOL', 'HOUSING', 'SPOUSE'])
   expect(await refused('ASSISTANT')).toBe('限第1层次，名医是第2层次。请选别的服务。')

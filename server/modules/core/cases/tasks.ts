@@ -1,9 +1,9 @@
 /** What waits in cases: for the applicant, and for the office of a post, several of the same as one line, unless minutes count. */
 import { holds, isAgency } from '#contract/roles'
 import { type Context, type Node, sql, type Task, type TasksOf } from '#platform'
-import { type Answers, type Carried, isAgreed, isChosen, list, type Procedure, standsInWords, stepsAt } from '#procedures'
+import { type Answers, type CompiledCondition, isAgreed, isChosen, list, type Procedure, standsInWords, stepsAt } from '#procedures'
 import { procedures } from '#procedures/definitions'
-import { dayInWords, dayOf, isDay, type Sentence } from '#rules'
+import { formatDay, dayOf, isDay, type LocalizedText } from '#rules'
 import { lateIn, stillWaitedFor } from './workflow/overdue.ts'
 import { apartFrom, isFor, listedIn } from './list.ts'
 import { owedBy } from './reporting/dueSubmissions.ts'
@@ -114,13 +114,19 @@ function taskOf({ post, now }: Context, line: Line, said: Answers): Task {
 }
 
 /** Whom and what a case is about. @param until the day that stands beside it */
-function aboutOne(defined: Procedure<Carried>, { stands, name, late }: Line, said: Answers, until: string | null, today: string): Sentence {
+function aboutOne(
+  defined: Procedure<CompiledCondition>,
+  { stands, name, late }: Line,
+  said: Answers,
+  until: string | null,
+  today: string,
+): LocalizedText {
   // A day that alone says until when it waits stands beside it anyway.
   const { until: dueBy, within } = defined.states[stands] ?? {}
   const answers = Object.entries(said).flatMap(([key, answer]) => {
     const text = isChosen(answer) ? answer.name : answer
     if ((key === dueBy && within === undefined && text === until) || typeof text !== 'string') return []
-    return [isDay(text) ? dayInWords(text, today) : sentenceOf(defined, key, text)]
+    return [isDay(text) ? formatDay(text, today) : sentenceOf(defined, key, text)]
   })
   const parts = [
     ...(name ? [{ zh: name, en: name }] : []),
@@ -136,7 +142,7 @@ function aboutOne(defined: Procedure<Carried>, { stands, name, late }: Line, sai
  * The word on the button, which only opens the case. Where there is a choice, or it depends on the answers, the case itself offers it. So it does where one
  * could think that pressing was all: a step that asks nothing (已到场), or that says it is done (办完了).
  */
-function actOf(defined: Procedure<Carried>, { stands, count, follows }: Line): Sentence {
+function actOf(defined: Procedure<CompiledCondition>, { stands, count, follows }: Line): LocalizedText {
   if (follows) return { zh: '看进展', en: 'See how it goes' }
   const [[, next] = [], ...others] = stepsAt(defined, stands)
   const only = defined.steps[stands] ?? (others.length === 0 && next?.when === undefined ? next : undefined)
@@ -144,7 +150,7 @@ function actOf(defined: Procedure<Carried>, { stands, count, follows }: Line): S
 }
 
 /** Where it is done. What people have applied for at an agency is judged at a desk; everything else opens on the face one holds. */
-function hrefOf({ code, page, area }: Procedure<Carried>, { id, count }: Line, node: Node): string {
+function hrefOf({ code, page, area }: Procedure<CompiledCondition>, { id, count }: Line, node: Node): string {
   if (page?.startsWith('/console/') === true) return `${page}?kind=${code}&${count > 1 ? 'view=waiting' : `case=${id}`}`
   if (page !== undefined) return `${page}${count > 1 ? '' : `/${id}`}?of=${node.id}`
   if (count > 1) return `/organisation/cases?kind=${code}&area=${area ?? 'services'}`
@@ -153,7 +159,7 @@ function hrefOf({ code, page, area }: Procedure<Carried>, { id, count }: Line, n
 }
 
 /** An answer as people say it. */
-function sentenceOf({ forms }: Procedure<Carried>, key: string, answer: string): Sentence {
+function sentenceOf({ forms }: Procedure<CompiledCondition>, key: string, answer: string): LocalizedText {
   const { options } = Object.values(forms).find((form) => Object.hasOwn(form, key))?.[key] ?? {}
   return options?.[answer] ?? { zh: answer, en: answer }
 }

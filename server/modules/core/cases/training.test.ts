@@ -12,13 +12,13 @@ import { putEntry } from '#contract/directory/registers'
 import { listShown } from '#contract/core/publicCases'
 import { getMyLedger, getMyLedgerPaper, listLedgers } from '#contract/party-life/study'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
-import { doPortion, sql } from '#platform'
+import { type TestApp, createTestApp, type Person } from '#test-app'
+import { runJobBatch, sql } from '#platform'
 import type { Chosen } from '#procedures'
-import { addDays, dayInWords, dayOf } from '#rules'
+import { addDays, formatDay, dayOf } from '#rules'
 import { paperOf } from '../../../test/offices.ts'
 import { smallTree } from '../../../test/tree.ts'
-import { doWhole } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/passTime.ts'
 
 /** The branch stands below a general branch, which holds no classes. */
 const tree = [
@@ -33,35 +33,35 @@ const year = tomorrow.slice(0, 4)
 const [needId, classId] = [randomUUID(), randomUUID()]
 const enrolments = [randomUUID(), randomUUID(), randomUUID()] as const
 
-let place: OpenTestHouse
+let testApp: TestApp
 let recorder: Person
 let holder: Person
 let members: { memberId: string; name: string; person: Person }[]
 let room: Chosen
 
 beforeAll(async () => {
-  place = await openTestHouse(tree)
-  const ids = await place.addMembers(branch, 3)
-  const names = await place.inside((ctx) => ctx.query(sql<{ id: string; name: string }>`select id, name from members.member`))
+  testApp = await createTestApp(tree)
+  const ids = await testApp.addMembers(branch, 3)
+  const names = await testApp.inside((ctx) => ctx.query(sql<{ id: string; name: string }>`select id, name from members.member`))
   members = []
   for (const memberId of ids) {
     const { name = '' } = names.find(({ id }) => id === memberId) ?? {}
-    members.push({ memberId, name, person: await place.signIn('MEMBER', branch, { name, memberId }) })
+    members.push({ memberId, name, person: await testApp.signIn('MEMBER', branch, { name, memberId }) })
   }
-  recorder = await place.signIn('RECORDER', branch, { name: '白云芬' })
-  holder = await place.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' })
-  room = { entryId: randomUUID(), name: '镇党校教室', organisationId: place.node(town).id }
+  recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬' })
+  holder = await testApp.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' })
+  room = { entryId: randomUUID(), name: '镇党校教室', organisationId: testApp.node(town).id }
   await holder.call(putEntry, {
     params: { organisationId: room.organisationId, register: 'rooms', entryId: room.entryId },
     body: { answers: { name: room.name, address: '镇政府二楼', seats: 40 }, until: null },
   })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const open = (by: Person, at: string, caseId: string, procedure: string, answers: Record<string, unknown>) =>
-  by.call(contract.openCase, { params: { organisationId: place.node(at).id, caseId }, body: { procedure, version: 1, answers } })
+  by.call(contract.openCase, { params: { organisationId: testApp.node(at).id, caseId }, body: { procedure, version: 1, answers } })
 const step = (at: string, caseId: string, name: string, answers: Record<string, unknown> = {}) => ({
-  params: { organisationId: place.node(at).id, caseId, entryId: randomUUID() },
+  params: { organisationId: testApp.node(at).id, caseId, entryId: randomUUID() },
   body: { step: name, seen: 99, answers },
 })
 const own = (caseId: string, name: string, answers: Record<string, unknown> = {}) => ({
@@ -70,7 +70,7 @@ const own = (caseId: string, name: string, answers: Record<string, unknown> = {}
 })
 const waitsFor = async (by: Person) =>
   (await by.call(listMyTasks)).items.filter(({ kind }) => kind.startsWith('cases.')).map(({ title }) => title.zh)
-const member = (n: number) => members[n] ?? { memberId: '', name: '', person: place.stranger }
+const member = (n: number) => members[n] ?? { memberId: '', name: '', person: testApp.stranger }
 const content = (more: object = {}) => ({
   subject: '党支部书记和委员培训班',
   whom: '支部书记、委员',
@@ -81,19 +81,19 @@ const content = (more: object = {}) => ({
   room,
   ...more,
 })
-const chosen = (): Chosen => ({ entryId: classId, name: content().subject, organisationId: place.node(town).id })
+const chosen = (): Chosen => ({ entryId: classId, name: content().subject, organisationId: testApp.node(town).id })
 
 /** What follows from what was done, done once more to see that it changes nothing. */
 async function letFollow() {
-  await place.catchUp()
-  const jobs = await place.inside((ctx) =>
+  await testApp.catchUp()
+  const jobs = await testApp.inside((ctx) =>
     ctx.query(
       sql<{ payload: Record<string, unknown> }>`select payload from graphile_worker._private_jobs where payload ->> 'entryId' is not null`,
     ),
   )
   for (const { payload } of [...jobs, ...jobs])
-    for (const job of place.house.jobs) if (job.name === 'cases.follow') await doPortion(place.house.jobsPool, job, payload)
-  await place.catchUp()
+    for (const job of testApp.app.jobs) if (job.name === 'cases.follow') await runJobBatch(testApp.app.jobsPool, job, payload)
+  await testApp.catchUp()
 }
 
 test('a branch says what it needs to learn, and is told when there is a class', async () => {
@@ -106,7 +106,7 @@ test('a branch says what it needs to learn, and is told when there is a class', 
   await holder.call(contract.takeStep, step(town, needId, 'plan', { openBy: addDays(today, 20) }))
   await open(holder, town, classId, 'training-class', content())
   expect((await recorder.call(listShown, { query: { procedure: 'training-class' } })).items).toMatchObject([{ id: classId }])
-  expect((await place.stranger.call(listShown, { query: { procedure: 'training-class' } })).items).toEqual([])
+  expect((await testApp.stranger.call(listShown, { query: { procedure: 'training-class' } })).items).toEqual([])
   await holder.call(contract.takeStep, step(town, needId, 'offer', { class: chosen() }))
   expect(await waitsFor(recorder)).toEqual(['培训需求：培训通知已发，请报名'])
 })
@@ -120,7 +120,7 @@ test.each([
   ['lastDay', { firstDay: addDays(today, -3), lastDay: addDays(today, -2) }, '已经过去'],
 ])('a class whose %s make no sense is neither announced nor changed to that', async (key, more, says) => {
   const fields = [{ path: `body.answers.${key}`, message: expect.stringContaining(says) as string }]
-  const params = { organisationId: place.node(town).id, caseId: randomUUID() }
+  const params = { organisationId: testApp.node(town).id, caseId: randomUUID() }
   const body = { procedure: 'training-class', version: 1, answers: content(more) }
   expect(await holder.refusal(contract.openCase, { params, body })).toMatchObject({ fields })
   expect(await holder.refusal(contract.takeStep, step(town, classId, 'change', content(more)))).toMatchObject({ fields })
@@ -138,7 +138,7 @@ describe('who is enrolled', () => {
     for (const n of [0, 1, 2] as const) await enrol(n)
     expect(await waitsFor(holder)).toEqual(['培训报名3件：待安排名额'])
     const cases = enrolments.map((caseId) => ({ caseId, seen: 2 }))
-    const params = { organisationId: place.node(town).id, batchId: randomUUID() }
+    const params = { organisationId: testApp.node(town).id, batchId: randomUUID() }
     const { items } = await holder.call(contract.takeSteps, { params, body: { step: 'place', cases } })
     expect(items.map(({ done, why }) => why?.zh ?? done)).toEqual([true, true, '一共2个名额，已经满了。'])
     await holder.call(contract.takeStep, step(town, enrolments[2], 'queue'))
@@ -147,7 +147,7 @@ describe('who is enrolled', () => {
     await open(recorder, branch, again, 'enrolment', answers)
     expect((await holder.refusal(contract.takeStep, step(town, again, 'place'))).detail).toContain('重复报名')
     await holder.call(contract.takeStep, step(town, again, 'refuse', { reason: '重复' }))
-    await place.catchUp()
+    await testApp.catchUp()
     expect(await told(0)).toContain('培训报名：有名额，请按时参加')
     expect(await told(2)).toContain('培训报名：候补')
   })
@@ -166,7 +166,7 @@ describe('who is enrolled', () => {
     await holder.call(contract.takeStep, step(town, newcomer, 'refuse', { reason: '来电话说来不了' }))
     expect(await waitsFor(holder)).toEqual([])
     const { items } = await holder.call(contract.listCases, {
-      params: { organisationId: place.node(town).id },
+      params: { organisationId: testApp.node(town).id },
       query: { view: 'all', about: classId, state: 'PLACED' },
     })
     expect(items.map(({ name }) => name).toSorted()).toEqual([member(1).name, member(2).name].toSorted())
@@ -183,10 +183,10 @@ describe('who is enrolled', () => {
   })
 
   test('has the hours in the ledger once the class is over and somebody else has said who was there', async () => {
-    await place.passTime(new Date(`${addDays(today, 2)}T12:00:00+08:00`))
+    await testApp.passTime(new Date(`${addDays(today, 2)}T12:00:00+08:00`))
     await letFollow()
     expect(await waitsFor(holder)).toEqual(['培训报名2件：待登记是否参加'])
-    const self = await place.signIn('COMMITTEE_ADMIN', town, { name: member(1).name, memberId: member(1).memberId })
+    const self = await testApp.signIn('COMMITTEE_ADMIN', town, { name: member(1).name, memberId: member(1).memberId })
     expect(await self.refusal(contract.takeStep, step(town, enrolments[1], 'attended'))).toMatchObject({ code: 'SAME_PERSON' })
     await holder.call(contract.takeStep, step(town, enrolments[1], 'attended'))
     await holder.call(contract.takeStep, step(town, enrolments[2], 'missed'))
@@ -200,22 +200,22 @@ describe('who is enrolled', () => {
     expect(fields, 'more than the class had').toMatchObject([{ path: 'body.answers.part' }])
     await holder.call(contract.takeStep, step(town, enrolments[2], 'attended', { part: 4 }))
     expect(await ledger(2)).toMatchObject({ learning: { tenths: 40 } })
-    const secretary = await place.signIn('BRANCH_SECRETARY', branch)
-    const { items } = await secretary.call(listLedgers, { params: { organisationId: place.node(branch).id }, query: { year } })
+    const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
+    const { items } = await secretary.call(listLedgers, { params: { organisationId: testApp.node(branch).id }, query: { year } })
     expect(items.map(({ learning }) => learning.tenths).toSorted((a, b) => a - b)).toEqual([0, 40, 80])
     expect((await member(1).person.ask(getMyLedgerPaper, { query: { year } })).status).toBe(200)
   })
 
   test('has a certificate when the time to object is over', async () => {
-    await place.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${enrolments[1]}`))
-    await place.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${enrolments[1]}`))
-    await doWhole(place.house, 'cases.keepTime')
+    await testApp.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${enrolments[1]}`))
+    await testApp.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${enrolments[1]}`))
+    await runJobToEnd(testApp.app, 'cases.keepTime')
     expect(await stands(1)).toBe('已发培训证明')
     const { entries } = await member(1).person.call(contract.getMyCase, { params: { caseId: enrolments[1] } })
     const certificate = entries.at(-1)
     expect(certificate?.paper).toEqual({ zh: '培训证明', en: 'Certificate of training' })
-    const day = `${year}年${dayInWords(tomorrow).zh}`
-    expect(await paperOf(place, member(1).person, enrolments[1])).toContain(
+    const day = `${year}年${formatDay(tomorrow).zh}`
+    expect(await paperOf(testApp, member(1).person, enrolments[1])).toContain(
       `兹证明${member(1).name}同志于${day}参加甲镇党委举办的“${content().subject}”，计8学时。`,
     )
     expect((await member(1).person.call(getMyLedger, { query: { year } })).learning.tenths).toBe(80)

@@ -5,7 +5,7 @@ import * as contract from '#contract/core/cases'
 import { putEntry } from '#contract/directory/registers'
 import { listChoices } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addDays, dayOf } from '#rules'
 import { paperOf } from '../../../test/offices.ts'
 
@@ -14,24 +14,24 @@ import { deskAt, fillOffices } from '../../../test/offices.ts'
 const [county, branch] = ['甲县委', '丙村党支部']
 const today = dayOf(new Date())
 const caseId = randomUUID()
-let place: OpenTestHouse
+let testApp: TestApp
 let guide: Person
 const meet = '正门，0873-5220000'
 let teacher: Person
 let hall: { entryId: string; name: string; organisationId: string }
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  guide = await place.signIn('ORG_DEPARTMENT', county, { name: '杨志强' })
-  teacher = await place.signIn('GROUP_LEADER', branch, { name: '李老师' })
-  hall = { entryId: randomUUID(), name: '县党群展厅', organisationId: place.node(county).id }
+  testApp = await createTestApp()
+  guide = await testApp.signIn('ORG_DEPARTMENT', county, { name: '杨志强' })
+  teacher = await testApp.signIn('GROUP_LEADER', branch, { name: '李老师' })
+  hall = { entryId: randomUUID(), name: '县党群展厅', organisationId: testApp.node(county).id }
   const answers = { name: hall.name, address: '文化路 1 号', hours: '周二到周日', heads: 40, languages: ['zh', 'hni'], ramp: true }
   await guide.call(putEntry, {
     params: { organisationId: hall.organisationId, register: 'halls', entryId: hall.entryId },
     body: { answers, until: null },
   })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const asks = (more: object = {}) => ({
   who: '三年级一班',
@@ -69,7 +69,7 @@ test('a school comes on the day on which both agree, and says what it thinks', a
   await own('agree')
   expect(await seen(), 'the hall owes no answer any more').toMatchObject({ agreed: true, waitsFor: [] })
   expect((await teacher.call(contract.listMyCases)).items).toMatchObject([{ due: addDays(today, 4), agreed: true }])
-  expect(await paperOf(place, teacher, caseId)).toMatch(/参观预约单.*已约好\d+年.*参观.*集合地点和电话/s)
+  expect(await paperOf(testApp, teacher, caseId)).toMatch(/参观预约单.*已约好\d+年.*参观.*集合地点和电话/s)
   const day = { zh: expect.stringMatching(/\d+月\d+日/) }
   expect(await waitsFor(guide), 'on that day, not by it').toMatchObject([{ title: { zh: '预约参观展厅：已约好' }, note: day, due: null }])
   await step(guide, caseId, 'guided', { came: 40 })
@@ -80,14 +80,14 @@ test('a school comes on the day on which both agree, and says what it thinks', a
 })
 
 test('a branch comes with its members, and whoever is there that day sees to it', async () => {
-  const recorder = await place.signIn('RECORDER', branch, { name: '赵德明' })
+  const recorder = await testApp.signIn('RECORDER', branch, { name: '赵德明' })
   const id = randomUUID()
   const body = { procedure: 'branch-visit', version: 1, answers: asks({ who: '丙村党支部党员', heads: 12, language: 'zh' }) }
-  await recorder.call(contract.openCase, { params: { organisationId: place.node(branch).id, caseId: id }, body })
+  await recorder.call(contract.openCase, { params: { organisationId: testApp.node(branch).id, caseId: id }, body })
   await step(guide, id, 'propose', { day: addDays(today, 5), half: 'MORNING', guide: '罗美花', meet, reason: '那天检修' })
-  const secretary = await place.signIn('BRANCH_SECRETARY', branch, { name: '陈国安' })
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '陈国安' })
   expect((await waitsFor(secretary)).map(({ title }) => title.zh)).toEqual(['组织党员参观展厅：另提了日期，待答复'])
-  const at = { organisationId: place.node(branch).id, caseId: id, entryId: randomUUID() }
+  const at = { organisationId: testApp.node(branch).id, caseId: id, entryId: randomUUID() }
   expect(await secretary.call(contract.takeStep, { params: at, body: { step: 'agree', seen: 2, answers: {} } })).toMatchObject({
     state: 'BOOKED',
   })
@@ -95,8 +95,8 @@ test('a branch comes with its members, and whoever is there that day sees to it'
 })
 
 test('somebody without an account books at a counter, and the hall finds it', async () => {
-  await fillOffices(place)
-  const counter = await deskAt(place, '罗小琴', '532530102000')
+  await fillOffices(testApp)
+  const counter = await deskAt(testApp, '罗小琴', '532530102000')
   const id = await counter.open('visit', asks({ who: '老年协会' }))
   const { items } = await guide.call(contract.listCases, { params: { organisationId: hall.organisationId }, query: {} })
   expect(items.map((row) => row.id)).toContain(id)

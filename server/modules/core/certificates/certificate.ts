@@ -1,7 +1,7 @@
 /** A certificate as it follows from its case, and the editions of it that are on record. */
-import { openAnswers, type Whole } from '#modules/core/cases'
+import { openAnswers, type CaseDetail } from '#modules/core/cases'
 import type { certificateStatus } from '#pass'
-import { type Context, inTurn, type Sentence, sql } from '#platform'
+import { type Context, advisoryLock, type LocalizedText, sql } from '#platform'
 import { isOffice, permissionOf, type Side, stateOf, subjectOf } from '#procedures'
 import { addDays, addMonths, dayOf } from '#rules'
 
@@ -19,9 +19,9 @@ export interface Edition {
 }
 
 export interface Certificate {
-  whole: Whole
+  whole: CaseDetail
   entryId: string
-  title: Sentence
+  title: LocalizedText
   /** Whom it is of: a child, somebody who has died, or whoever asked. */
   holder: string
   /** The side of the office that issued it, and that office as it stands there now. */
@@ -37,7 +37,7 @@ export interface Certificate {
 export const isUndone = (end: string | undefined): boolean => end === 'refused' || end === 'withdrawn'
 
 /** The office whose head decides such cases, whoever took the step; where no head does, the office that took it, else the one that receives them. */
-function issuerOf({ defined: { sides }, offices }: Whole, took: string): Certificate['issuer'] {
+function issuerOf({ defined: { sides }, offices }: CaseDetail, took: string): Certificate['issuer'] {
   const standing = [took, ...offices.keys()].filter((name) => offices.has(name))
   const decides = (side: Side | undefined) => isOffice(side) && permissionOf(side) === 'decide:case'
   const side = standing.find((name) => decides(sides[name])) ?? standing[0] ?? ''
@@ -52,7 +52,7 @@ function lastDayAfter(from: string, months: number): string {
 }
 
 /** The certificate that a case has given, if it has. Writes nothing. */
-export async function findCertificate(ctx: Context, whole: Whole): Promise<Certificate | undefined> {
+export async function findCertificate(ctx: Context, whole: CaseDetail): Promise<Certificate | undefined> {
   const { county, id, defined, rows, life, key } = whole
   const entry = rows.find(({ state }) => defined.states[state]?.certificate !== undefined)
   if (entry === undefined) return undefined
@@ -102,11 +102,11 @@ export async function holdCase(ctx: Context, caseId: string): Promise<void> {
 /** Gives an edition its place in the status lists, unless it has one. The case is held. */
 export async function putEdition(
   ctx: Context,
-  { county, id }: Whole,
+  { county, id }: CaseDetail,
   { edition, place, office, issuedAt }: Pick<Edition, 'edition' | 'place' | 'office' | 'issuedAt'>,
 ): Promise<number> {
   if (place !== null) return place
-  await inTurn(ctx, `certificates ${county}`)
+  await advisoryLock(ctx, `certificates ${county}`)
   const added = await ctx.get(sql<{ place: number }>`
     insert into certificates.edition (county, case_id, edition, place, office, issued_at)
     select ${county}, ${id}, ${edition}, coalesce(max(place) + 1, 0), ${office}, ${issuedAt} from certificates.edition where county = ${county}

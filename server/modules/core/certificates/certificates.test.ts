@@ -11,28 +11,28 @@ import { putFile } from '#contract/portal/files'
 import { listWhoLooked } from '#contract/portal/identity'
 import { listNotifications } from '#contract/portal/notifications'
 import { getProcedurePaper } from '#contract/core/procedures'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { certificateIn, verifyCertificate } from '#pass'
 import { keyFileOf, newKey, readKeys, Secrets, setClock, sql, writeKeys } from '#platform'
 import { addDays, addMonths, checkCharacter, dayOf } from '#rules'
 import { type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
-import { doWhole } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/passTime.ts'
 import { readPdf } from '../../../test/pdf.ts'
 
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
-let place: OpenTestHouse
+let testApp: TestApp
 let resident: Person
 let clerk: Desk
 let chief: Desk
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await fillOffices(place)
-  resident = await place.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
-  clerk = await deskAt(place, '罗窗口', town)
-  chief = await deskAt(place, '镇主任', town, undefined, 'AGENCY_HEAD')
+  testApp = await createTestApp()
+  await fillOffices(testApp)
+  resident = await testApp.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
+  clerk = await deskAt(testApp, '罗窗口', town)
+  chief = await deskAt(testApp, '镇主任', town, undefined, 'AGENCY_HEAD')
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 let made = 0
 function personCalled(name: string) {
@@ -58,12 +58,12 @@ async function printed(caseId: string): Promise<{ text: string; pages: number; t
   return { ...readPdf(file), token }
 }
 
-const fetched = (address: string) => place.house.app.inject({ url: new URL(address).pathname })
+const fetched = (address: string) => testApp.app.http.inject({ url: new URL(address).pathname })
 const fetchList = async (address: string) => (await fetched(address)).body
 
 /** As the public page judges. */
 async function judged(token: string, at = new Date(), lists = fetchList) {
-  const { jwks } = await place.stranger.call(contract.getCertificateIssuer)
+  const { jwks } = await testApp.stranger.call(contract.getCertificateIssuer)
   return (await verifyCertificate(token, jwks.keys, lists, at)).outcome
 }
 
@@ -95,7 +95,7 @@ test('a stranger’s library accepts what is printed; it holds no full name and 
   expect(await stranger(again.token), 'fetched twice at once, it is one edition').toEqual(claims)
   expect(await judged(token)).toBe('GENUINE')
 
-  const { jwks } = await place.stranger.call(contract.getCertificateIssuer)
+  const { jwks } = await testApp.stranger.call(contract.getCertificateIssuer)
   // The letter next to it: at the end of the signature that changes none of its bytes.
   const changed = Array.from(
     token,
@@ -113,7 +113,7 @@ test('it is not called genuine without a list, by an old one, or by that of anot
   const body = { procedure: 'senior-card', version: 1, areaCode: '530102001000', answers: { person: personCalled('李阿普') } }
   await printed((await resident.call(cases.openMyCase, { params: { caseId: randomUUID() }, body })).id)
   expect(await judged(token, new Date(), (uri) => fetchList(uri.replace('532530', '530102')))).toBe('UNCHECKED')
-  expect(await place.stranger.refusal(contract.getCertificateStatuses, { params: { county: '532530', list: 7 } })).toMatchObject({
+  expect(await testApp.stranger.refusal(contract.getCertificateStatuses, { params: { county: '532530', list: 7 } })).toMatchObject({
     status: 404,
   })
 })
@@ -130,9 +130,9 @@ test('issued again, the one before is void; an act counts once, and a holder doe
   expect(await stranger(second.token)).toMatchObject({ edition: 2 })
   expect(second.text).toContain('补发第1次')
 
-  const other = await place.signIn('MEMBER', '甲村党支部', { name: '别人' })
+  const other = await testApp.signIn('MEMBER', '甲村党支部', { name: '别人' })
   expect(await other.refusal(contract.reissueMyCertificate, lost(id))).toMatchObject({ status: 404 })
-  const { certificate } = await place.stranger.call(contract.getFollowedCertificate, { params: { number }, secret })
+  const { certificate } = await testApp.stranger.call(contract.getFollowedCertificate, { params: { number }, secret })
   expect(certificate).toMatchObject({ state: 'VALID', changes: [{ state: 'REPLACED', reason: '遗失' }], may: { reissue: false } })
   for (let n = 0; n < 4; n += 1) await resident.call(contract.reissueMyCertificate, lost(id))
   expect((await resident.refusal(contract.reissueMyCertificate, lost(id))).detail).toContain('已经补发过5次')
@@ -143,7 +143,7 @@ test('the head of the office that issued it takes it back, but not their own; it
   const { id } = await seniorCard()
   const { token } = await printed(id)
   expect(await clerk.person.refusal(contract.takeBackCertificate, act(clerk, id, '不符'))).toMatchObject({ status: 403 })
-  const elsewhere = await deskAt(place, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
+  const elsewhere = await deskAt(testApp, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
   expect(await elsewhere.person.refusal(contract.takeBackCertificate, act(elsewhere, id, '不符'))).toMatchObject({ status: 404 })
   expect((await chief.person.refusal(contract.takeBackCertificate, act(chief, id, ' '))).fields[0]?.path).toBe('body.reason')
   const own = await seniorCard(personCalled('镇主任'))
@@ -165,7 +165,10 @@ test('granted on a promise, it verifies until the promise was found untrue', asy
   const answers = { applicant: personCalled('王小二'), businessName: '小二理发店', premises: '村口', delivery: 'ELECTRONIC', promise: true }
   const body = { procedure: 'service.public-hygiene', version: 1, areaCode: village, answers }
   const { id } = await resident.call(cases.openMyCase, { params: { caseId: randomUUID() }, body })
-  const [officer, head] = [await deskAt(place, '段卫健', county, 'HEALTH'), await deskAt(place, '孙局长', county, 'HEALTH', 'AGENCY_HEAD')]
+  const [officer, head] = [
+    await deskAt(testApp, '段卫健', county, 'HEALTH'),
+    await deskAt(testApp, '孙局长', county, 'HEALTH', 'AGENCY_HEAD'),
+  ]
   await clerk.take(id, 'accept')
   const { text, token } = await printed(id)
   expect(text).toMatch(/申请人的承诺.*小二理发店/)
@@ -174,16 +177,19 @@ test('granted on a promise, it verifies until the promise was found untrue', asy
   expect(await chief.person.refusal(contract.takeBackCertificate, act(chief, id, '不符'))).toMatchObject({ code: 'WRONG_STATE' })
 
   await officer.take(id, 'check', { fits: false })
-  await place.catchUp()
+  await testApp.catchUp()
   expect(await judged(token), 'nothing is decided yet').toBe('GENUINE')
   await head.take(id, 'revoke', { reason: '没有消毒设施' })
-  await place.catchUp()
+  await testApp.catchUp()
   expect(await judged(token)).toBe('TAKEN_BACK')
   expect((await printed(id)).text).toMatch(/撤销决定书.*没有消毒设施/)
 })
 
 test('taken back before it was delivered or checked, it is handed over no more and waits for nobody', async () => {
-  const [officer, head] = [await deskAt(place, '白卫健', county, 'HEALTH'), await deskAt(place, '钱局长', county, 'HEALTH', 'AGENCY_HEAD')]
+  const [officer, head] = [
+    await deskAt(testApp, '白卫健', county, 'HEALTH'),
+    await deskAt(testApp, '钱局长', county, 'HEALTH', 'AGENCY_HEAD'),
+  ]
   for (const promise of [false, true]) {
     const answers = { applicant: personCalled('王小三'), businessName: '小三理发店', premises: '村口', delivery: 'WINDOW', promise }
     const id = await clerk.open('service.public-hygiene', answers, village)
@@ -217,7 +223,7 @@ test('erasing its case leaves the paper valid and its reasons unreadable; it can
   expect(certificate).toMatchObject({ changes: [{ reason: '' }], may: { reissue: false, takeBack: true } })
   await chief.person.call(contract.takeBackCertificate, act(chief, id, '发错了'))
   expect(await judged(token)).toBe('TAKEN_BACK')
-  expect(await place.inside((ctx) => ctx.query(sql`select from platform.audit where purpose = '发错了'`))).toHaveLength(1)
+  expect(await testApp.inside((ctx) => ctx.query(sql`select from platform.audit where purpose = '发错了'`))).toHaveLength(1)
 })
 
 test('the papers on the way say what held on their day: pages and originals, limits and fees', async () => {
@@ -248,17 +254,17 @@ test('the papers on the way say what held on their day: pages and originals, lim
   expect(then[1]).toMatch(/受理通知书.*承诺办结2个工作日，\d+年.*法定期限.*不收费/)
   await clerk.take(caseId, 'stop', { reason: '已在别处登记' })
   expect(await papers()).toEqual(then)
-  const form = await place.stranger.ask(getProcedurePaper, { params: { code: 'service.identity-card-replacement' } })
+  const form = await testApp.stranger.ask(getProcedurePaper, { params: { code: 'service.identity-card-replacement' } })
   expect(readPdf(form.body as Buffer).text).toContain('收费：40.00元')
 })
 
 test('after a change of key both verify; once the old one is dropped, its holder fetches the paper again', async () => {
   const { id } = await seniorCard()
   const old = await printed(id)
-  const [path, keys, next] = [keyFileOf(undefined, place.dataDir), readKeys(undefined, place.dataDir), newKey()]
+  const [path, keys, next] = [keyFileOf(undefined, testApp.dataDir), readKeys(undefined, testApp.dataDir), newKey()]
   const held = async (certificate: Record<string, string>) => {
     writeKeys(path, { ...keys, certificate })
-    await expect.poll(() => place.house.services.secrets.certificates.length, { timeout: 10_000 }).toBe(Object.keys(certificate).length)
+    await expect.poll(() => testApp.app.services.secrets.certificates.length, { timeout: 10_000 }).toBe(Object.keys(certificate).length)
   }
   await held({ ...keys.certificate, 2: next })
   const anew = await printed(id)
@@ -268,13 +274,13 @@ test('after a change of key both verify; once the old one is dropped, its holder
 
   const { certificate: _, ...earlier } = keys
   writeKeys(`${path}.earlier`, earlier as typeof keys)
-  const { certificates, certifiers } = new Secrets(readKeys(`${path}.earlier`, place.dataDir))
+  const { certificates, certifiers } = new Secrets(readKeys(`${path}.earlier`, testApp.dataDir))
   expect(certificates, 'a key file from before there were certificates serves').toHaveLength(1)
   expect(certificates[0]?.publicKey.x).not.toBe(certifiers[0]?.publicKey.x)
 })
 
 test('it is valid to the end of the last day that its paper names, and is not issued again after that', async () => {
-  const station = await deskAt(place, '普代办', village)
+  const station = await deskAt(testApp, '普代办', village)
   const body = {
     procedure: 'service.residence-proof',
     version: 1,
@@ -294,8 +300,8 @@ test('it is valid to the end of the last day that its paper names, and is not is
   expect((await resident.refusal(contract.reissueMyCertificate, lost(id))).detail).toContain('已过有效期')
 
   setClock(`${addDays(last, 5)}T10:00:00+08:00`)
-  await doWhole(place.house, 'cases.pack')
-  expect(await place.inside((ctx) => ctx.query(sql`select from cases.packed where case_id = ${id}`))).toHaveLength(1)
+  await runJobToEnd(testApp.app, 'cases.pack')
+  expect(await testApp.inside((ctx) => ctx.query(sql`select from cases.packed where case_id = ${id}`))).toHaveLength(1)
   const packed = await printed(id)
   expect([packed.text, packed.token.split('.')[1]], 'packed, its case gives the same').toEqual([text, token.split('.')[1]])
 })

@@ -1,8 +1,8 @@
 /** Issuing again 补发 and taking back 撤销: each ends the present edition. */
 import { moveByItself, refuseOwn, sealAnswers } from '#modules/core/cases'
-import { cannot, type Context, DomainError, notify, type Projection, type Sentence, type Services, sql } from '#platform'
+import { domainError, type Context, DomainError, notify, type Projection, type LocalizedText, type Services, sql } from '#platform'
 import { findProcedure } from '#procedures/definitions'
-import { count, dayOf, everywhere } from '#rules'
+import { count, dayOf, nationalDefault } from '#rules'
 import { type Certificate, isUndone, putEdition, stateNow } from './certificate.ts'
 
 interface Act {
@@ -12,18 +12,22 @@ interface Act {
 
 type Ended = 'REPLACED' | 'TAKEN_BACK'
 
-const takenBack = () => cannot('WRONG_STATE', '这份证照已经撤销。', 'This certificate has been taken back.')
+const takenBack = () => domainError('WRONG_STATE', '这份证照已经撤销。', 'This certificate has been taken back.')
 
 /** Why it cannot be issued again now. @param byIssuer the office that issued it does it, as often as it sees fit */
 export function refusalOfReissue(ctx: Context, certificate: Certificate, byIssuer: boolean): DomainError | undefined {
   const state = stateNow(ctx, certificate)
   if (certificate.whole.key === undefined) return new DomainError('ENDED')
   if (state === 'TAKEN_BACK') return takenBack()
-  if (state === 'EXPIRED') return cannot('WRONG_STATE', '已过有效期，不能补发，请重新申请。', 'It has expired; apply for a new one.')
-  const most = count('SVC-CERTIFICATE', 'reissues', everywhere)
+  if (state === 'EXPIRED') return domainError('WRONG_STATE', '已过有效期，不能补发，请重新申请。', 'It has expired; apply for a new one.')
+  const most = count('SVC-CERTIFICATE', 'reissues', nationalDefault)
   if (byIssuer || certificate.earlier.length < most) return undefined
   const { name } = certificate.issuer
-  return cannot('WRONG_STATE', `已经补发过${most}次，再要补发请找${name}。`, `It was issued again ${most} times; ask ${name} for another.`)
+  return domainError(
+    'WRONG_STATE',
+    `已经补发过${most}次，再要补发请找${name}。`,
+    `It was issued again ${most} times; ask ${name} for another.`,
+  )
 }
 
 /** @throws DomainError WRONG_STATE, ENDED when the case was erased, ID_TAKEN */
@@ -85,7 +89,7 @@ async function tellHolder(
   ctx: Context,
   { whole, title }: Certificate,
   { actId }: Act,
-  told: { title: Sentence; body: Sentence },
+  told: { title: LocalizedText; body: LocalizedText },
 ): Promise<void> {
   const accounts = await ctx.query(sql<{ id: string }>`
     select id from platform.account where person_id = ${whole.applicantId} and closed_at is null and id <> ${ctx.account.id}`)

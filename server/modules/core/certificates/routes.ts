@@ -1,9 +1,9 @@
-import { readAt, readShown, type Whole } from '#modules/core/cases'
+import { readAt, readShown, type CaseDetail } from '#modules/core/cases'
 import { followCase, getMyCase } from '#contract/core/cases'
 import * as contract from '#contract/core/certificates'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
-import { type Call, cannot, type Context, handle, type Handled, type Node, type Services } from '#platform'
+import { type Call, domainError, type Context, handle, type RouteHandler, type Node, type Services } from '#platform'
 import { type Certificate, findCertificate, holdCase, stateNow } from './certificate.ts'
 import { refusalOfReissue, reissue, takeBack } from './change.ts'
 import { publicKeys, signList } from './signing.ts'
@@ -12,12 +12,12 @@ import { publicKeys, signList } from './signing.ts'
 type Part = 'head' | 'issuer' | 'holder' | 'onlooker'
 
 interface Read {
-  whole: Whole
+  whole: CaseDetail
   certificate: Certificate | undefined
   part: Part
 }
 
-export function routes(services: Services): Handled[] {
+export function routes(services: Services): RouteHandler[] {
   /** A case that an operation of `cases` shows to the caller. A receipt may have been lost with the certificate: its secret only reads. */
   async function readBy(
     ctx: Context,
@@ -71,10 +71,10 @@ export function routes(services: Services): Handled[] {
 
 /** @throws DomainError WRONG_STATE when there is none, or it is not up to them */
 function mustBe({ certificate, part }: Read, parts: readonly Part[]): Certificate {
-  if (certificate === undefined) throw cannot('WRONG_STATE', '这个办件没有发过证照。', 'This case has given no certificate.')
+  if (certificate === undefined) throw domainError('WRONG_STATE', '这个办件没有发过证照。', 'This case has given no certificate.')
   if (parts.includes(part)) return certificate
   const { name } = certificate.issuer
-  throw cannot('WRONG_STATE', `这份证照是${name}发的，请找发证机关办理。`, `${name} issued this certificate; ask there.`)
+  throw domainError('WRONG_STATE', `这份证照是${name}发的，请找发证机关办理。`, `${name} issued this certificate; ask there.`)
 }
 
 const shownAfter = async (ctx: Context, read: Read) => shownAs(ctx, { ...read, certificate: await findCertificate(ctx, read.whole) })

@@ -1,8 +1,8 @@
 /** What strangers get: the signed certificate, the keys, and the status lists (docs/certificates.md). */
-import { readShown, type Whole } from '#modules/core/cases'
+import { readShown, type CaseDetail } from '#modules/core/cases'
 import { certificateStatus, kidOf, signCertificate, type Signer, signStatusesTwin } from '#pass'
 import { type Context, DomainError, type Services, sql } from '#platform'
-import { addDays, count, everywhere } from '#rules'
+import { addDays, count, nationalDefault } from '#rules'
 import { type Certificate, type Edition, findCertificate, holdCase, putEdition } from './certificate.ts'
 
 type Keys = Pick<Services, 'secrets'>
@@ -38,7 +38,7 @@ export interface HandedOut extends Omit<Certificate, 'whole'> {
  * The certificate of a case for its paper, signed with the key of today. Its first edition is written down when it is first handed out.
  * @param shown a case that the caller may read @throws DomainError NOT_FOUND when it has given none
  */
-export async function handOut(ctx: Context, services: Keys, shown: Pick<Whole, 'county' | 'id'>, origin: string): Promise<HandedOut> {
+export async function handOut(ctx: Context, services: Keys, shown: Pick<CaseDetail, 'county' | 'id'>, origin: string): Promise<HandedOut> {
   await holdCase(ctx, shown.id)
   const found = await findCertificate(ctx, await readShown(ctx, services, shown))
   if (found === undefined) throw new DomainError('NOT_FOUND')
@@ -76,6 +76,6 @@ export async function signList(
   ])
   const statuses = new Uint8Array(listPlaces)
   for (const { place, state } of ended) statuses[place - first] = certificateStatus[state]
-  const expiresAt = new Date(ctx.now.getTime() + count('SVC-CERTIFICATE', 'listDays', everywhere) * 86_400_000)
+  const expiresAt = new Date(ctx.now.getTime() + count('SVC-CERTIFICATE', 'listDays', nationalDefault) * 86_400_000)
   return signStatusesTwin({ uri: listAt(origin, county, list), issuedAt: ctx.now, expiresAt, statuses }, await signerOf(services))
 }

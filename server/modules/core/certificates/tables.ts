@@ -1,7 +1,7 @@
 import { certificateStatus } from '#pass'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   {
     table: 'certificates.edition',
     placement: 'distributed',

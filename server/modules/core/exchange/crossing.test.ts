@@ -6,12 +6,12 @@ import { getMember, listMembers, putMember, transferMember } from '#contract/dir
 import { getOrganisation, putChange } from '#contract/directory/organisations'
 import type { BodyIn } from '#contract/operation'
 import { getShown, listShown } from '#contract/core/publicCases'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { copyRosters, keepRoster } from '#modules/directory/members'
 import { copiesOf, keepCopy } from '#modules/directory/organisations'
 import { setClock, sql } from '#platform'
 import { dayOf } from '#rules'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { carry, officersOf, pair } from '../../../test/exchange.ts'
 import { memberBody } from '../../../test/membership.ts'
 import { sendRosters } from '../../../test/roster.ts'
@@ -19,35 +19,35 @@ import { noticesShown, release, shownSince, withdrawNotice } from './notice.ts'
 import { rosters } from './roster.ts'
 import { isAtTop } from './status.ts'
 
-let outer: OpenTestHouse
-let inner: OpenTestHouse
+let outer: TestApp
+let inner: TestApp
 /** Of the organisation department: outside, and inside. */
 let office: Person
 let reader: Person
 let members: string[]
 
 const disc = async () => {
-  await sendRosters(outer.house)
+  await sendRosters(outer.app)
   await carry(outer, inner)
 }
 const at = (name: string) => ({ organisationId: outer.node(name).id })
 const totalAt = async (name: string) => (await reader.call(listMembers, { params: at(name), query: {} })).total
 
 /** What both zones are to know alike. */
-const known = (home: OpenTestHouse) =>
-  home.inside(async (ctx) => {
+const known = (testApp: TestApp) =>
+  testApp.inside(async (ctx) => {
     const all = await ctx.query(sql<{ id: string }>`select id from organisations.organisation`)
     const copies = await copiesOf(
       ctx,
       all.map(({ id }) => id),
     )
     const tallies = await ctx.query(sql`select organisation_id, path, all_members from members.tally where all_members > 0 order by path`)
-    return { copies, rosters: await copyRosters(ctx, home.house.services.secrets, copies), tallies }
+    return { copies, rosters: await copyRosters(ctx, testApp.app.services.secrets, copies), tallies }
   })
 
 beforeAll(async () => {
-  outer = await openTestHouse()
-  inner = await openTestHouse([], { zone: 'intranet', spoilt: true })
+  outer = await createTestApp()
+  inner = await createTestApp([], { zone: 'intranet', spoilt: true })
   members = await outer.addMembers('甲村党支部', 3)
   office = await outer.signIn('ORG_DEPARTMENT', '省委')
   await pair(outer, inner)
@@ -71,7 +71,7 @@ describe('the tree and the roster', () => {
     const { sealed } = await inner.inside((ctx) =>
       ctx.get(sql<{ sealed: Buffer }>`select identity_sealed as sealed from members.member where id = ${params.memberId}`),
     )
-    expect(() => outer.house.services.secrets.open(sealed)).toThrow(Error)
+    expect(() => outer.app.services.secrets.open(sealed)).toThrow(Error)
   })
 
   test('follow a member into another county, whichever roster comes last', async () => {
@@ -81,7 +81,7 @@ describe('the tree and the roster', () => {
     await disc()
     expect([await totalAt('甲县委'), await totalAt('乙县委')]).toEqual([3, 1])
     const old = outer.node('甲村党支部')
-    await inner.inside((ctx) => keepRoster(ctx, inner.house.services.secrets, old, before.rosters.get(old.id) ?? []))
+    await inner.inside((ctx) => keepRoster(ctx, inner.app.services.secrets, old, before.rosters.get(old.id) ?? []))
     expect(await known(inner)).toEqual(await known(outer))
   })
 
@@ -91,7 +91,7 @@ describe('the tree and the roster', () => {
     const { version } = await office.call(getOrganisation, { params: at('甲镇党委'), query: {} })
     const body: BodyIn<typeof putChange> = { documentNo: '省发1号', decidedOn: today, effectiveOn: today, version, change }
     const params = { ...at('甲镇党委'), changeId: randomUUID() }
-    await agreed(await outer.signIn('ORG_DEPARTMENT', '省委'), () => office.call(putChange, { params, body }))
+    await withApproval(await outer.signIn('ORG_DEPARTMENT', '省委'), () => office.call(putChange, { params, body }))
     await disc()
     expect(await known(inner)).toEqual(await known(outer))
     expect([await totalAt('甲县委'), await totalAt('甲镇党委')]).toEqual([0, 3])
@@ -102,7 +102,7 @@ describe('the tree and the roster', () => {
     const arriving = async (name: string, more: object) => {
       const { id, ...copy } = copies.find((one) => one.id === outer.node(name).id) ?? expect.unreachable()
       return inner.inside(async (ctx) => {
-        await rosters.receive(ctx, inner.house.services, id, { ...copy, members: [], ...more })
+        await rosters.receive(ctx, inner.app.services, id, { ...copy, members: [], ...more })
         throw new Error('taken')
       })
     }
@@ -140,7 +140,7 @@ describe('a notice', () => {
   const days = { fromOn: '2026-03-02', untilOn: '2026-03-09' }
   const released = (more = {}) =>
     inner.inside((ctx) =>
-      release(ctx, inner.house.services, { id, ...at('甲县委'), title: '公示', text: '李明，1980年3月生。', ...days, ...more }),
+      release(ctx, inner.app.services, { id, ...at('甲县委'), title: '公示', text: '李明，1980年3月生。', ...days, ...more }),
     )
   const titlesOn = async (day: string, county = '532530') => {
     setClock(`${day}T10:00:00+08:00`)
@@ -174,7 +174,7 @@ describe('a notice', () => {
   test('is not believed to have stood before it was released, or for fewer days', async () => {
     const { contentHash } = await inner.inside((ctx) => ctx.get(sql<{ contentHash: string }>`select content_hash from exchange.notice`))
     for (const lie of [{ fromOn: '2020-03-02' }, { untilOn: '2026-03-03' }]) {
-      await inner.inside((ctx) => noticesShown.receive(ctx, inner.house.services, id, { ...days, ...lie, contentHash }))
+      await inner.inside((ctx) => noticesShown.receive(ctx, inner.app.services, id, { ...days, ...lie, contentHash }))
       expect(await stood()).toBeUndefined()
     }
   })
@@ -184,14 +184,14 @@ describe('a notice', () => {
     expect(await stood()).toBeUndefined()
     await carry(inner, outer)
     expect([await titlesOn('2026-03-13'), await titlesOn('2026-03-16')]).toEqual([[], ['更正公示']])
-    await inner.inside((ctx) => withdrawNotice(ctx, inner.house.services, id))
+    await inner.inside((ctx) => withdrawNotice(ctx, inner.app.services, id))
     await carry(inner, outer)
     expect(await titlesOn('2026-03-16')).toEqual([])
   })
 })
 
 test('a withdrawal that is kept back is shown as one', async () => {
-  const [{ maker, approver }, { services }] = [await officersOf(inner), inner.house]
+  const [{ maker, approver }, { services }] = [await officersOf(inner), inner.app]
   const [id, params] = [randomUUID(), { packageId: randomUUID() }]
   await inner.inside(async (ctx) => {
     await release(ctx, services, { id, ...at('甲县委'), title: '公示', text: '李明。', fromOn: '2026-03-02', untilOn: '2026-03-09' })

@@ -6,8 +6,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { z } from 'zod'
 import * as op from '#contract/core/exchange'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
-import { cannot, doPortion, insert, newKey, newKeys, Secrets, sql } from '#platform'
+import { type TestApp, createTestApp, type Person } from '#test-app'
+import { domainError, runJobBatch, insert, newKey, newKeys, Secrets, sql } from '#platform'
 import { approved, carry, download, enterAll, officersOf, pair } from '../../../test/exchange.ts'
 import { describeFile } from './describe.ts'
 import { cardOf, digestOf, fingerprintOf, type Letter, open, seal, writeCard } from './envelope.ts'
@@ -15,8 +15,8 @@ import { watchFolders } from './folders.ts'
 import { release, withdrawNotice } from './notice.ts'
 import { send, type Stream, streams } from './streams.ts'
 
-let outer: OpenTestHouse
-let inner: OpenTestHouse
+let outer: TestApp
+let inner: TestApp
 let here: Awaited<ReturnType<typeof officersOf>>
 let there: typeof here
 const kept = new Map<string, string | null>()
@@ -27,11 +27,11 @@ const words: Stream<string> = {
   schema: z.string(),
   line: (value) => value,
   async receive(_ctx, _services, key, value) {
-    if (value === 'bad') throw cannot('REFUSED', '不收。', 'Not taken.')
+    if (value === 'bad') throw domainError('REFUSED', '不收。', 'Not taken.')
     kept.set(key, value)
   },
 }
-const say = (key: string, value: string) => outer.inside((ctx) => send(ctx, outer.house.services, words, key, value))
+const say = (key: string, value: string) => outer.inside((ctx) => send(ctx, outer.app.services, words, key, value))
 const disc = async (key: string, value: string) => {
   await say(key, value)
   return download(outer, here.maker, await approved(here))
@@ -51,8 +51,8 @@ const [mark, letter] = [
 
 beforeAll(async () => {
   streams.set(words.name, words)
-  outer = await openTestHouse()
-  inner = await openTestHouse([], { zone: 'intranet', spoilt: true })
+  outer = await createTestApp()
+  inner = await createTestApp([], { zone: 'intranet', spoilt: true })
   await pair(outer, inner)
   here = await officersOf(outer)
   there = await officersOf(inner)
@@ -76,7 +76,7 @@ test("last week's disc after this week's is asked for and overwrites nothing; th
 
 test('one byte turned, altered, carried back, for another zone, from a stranger: each is named', async () => {
   const file = await disc('b', 'secret')
-  const [ours, theirs, stranger] = [outer.house.services.secrets, inner.house.services.secrets, new Secrets(newKeys())]
+  const [ours, theirs, stranger] = [outer.app.services.secrets, inner.app.services.secrets, new Secrets(newKeys())]
   expect(await bring(Buffer.from(file.map((byte, n) => (n === 900 ? byte ^ 1 : byte))))).toEqual(['DAMAGED'])
   const altered = file.subarray(0, -65).toString().replace('"number":', '"number":1')
   expect(await bring(Buffer.from(`${altered}${digestOf(altered)}\n`))).toEqual(['FORGED'])
@@ -135,15 +135,15 @@ test('nothing leaves before another person has approved it, nor from below the t
 })
 
 test('what is not released is neither sent nor taken', async () => {
-  const { services } = inner.house
+  const { services } = inner.app
   await expect(inner.inside((ctx) => send(ctx, services, { ...words, from: 'intranet' }, randomUUID(), 'x'))).rejects.toThrow('released')
   const items = [{ stream: 'notice', key: randomUUID(), value: { title: 'x', birthday: 'y' } }]
-  const file = await seal('intranet', services.secrets, cardOf('extranet', outer.house.services.secrets), mark, { ...letter, items })
+  const file = await seal('intranet', services.secrets, cardOf('extranet', outer.app.services.secrets), mark, { ...letter, items })
   expect(await bring(file, here)).toEqual(['TAKEN', 'NOT_RELEASED'])
 })
 
 test('what got into the outbox past `send` is dropped at packing, and the rest is shown whole', async () => {
-  const [key, { secrets }] = [randomUUID(), inner.house.services]
+  const [key, { secrets }] = [randomUUID(), inner.app.services]
   const rows = [
     { stream: 'notice', key, value: { title: 'x' } },
     { stream: 'notice', key: randomUUID(), value: { title: 'x', birthday: 'y' } },
@@ -197,8 +197,8 @@ test('through a folder: half a file waits, junk is named, and a refused item blo
   await say('d', 'bad')
   await say('e', 'good')
   await approved(here)
-  await doPortion(outer.house.jobsPool, watchFolders({ ...outer.house.services, exchangeFolders: { outward: folder } }))
-  await doPortion(inner.house.jobsPool, watchFolders({ ...inner.house.services, exchangeFolders: { inward: folder } }))
+  await runJobBatch(outer.app.jobsPool, watchFolders({ ...outer.app.services, exchangeFolders: { outward: folder } }))
+  await runJobBatch(inner.app.jobsPool, watchFolders({ ...inner.app.services, exchangeFolders: { inward: folder } }))
   await enterAll(inner)
   const { refused, journal } = await there.maker.call(op.getExchange)
   expect([readdirSync(folder).toSorted(), kept.get('e'), journal[0]?.code]).toEqual([['half.yglx', 'seen'], 'good', 'NOT_A_PACKAGE'])
@@ -207,8 +207,8 @@ test('through a folder: half a file waits, junk is named, and a refused item blo
 })
 
 /** As whoever has the keys of the extranet can write it. */
-const forged = (stamp: number, more: Partial<Letter>, secrets = outer.house.services.secrets) =>
-  seal('extranet', secrets, cardOf('intranet', inner.house.services.secrets), { ...mark, stamp }, { ...letter, ...more })
+const forged = (stamp: number, more: Partial<Letter>, secrets = outer.app.services.secrets) =>
+  seal('extranet', secrets, cardOf('intranet', inner.app.services.secrets), { ...mark, stamp }, { ...letter, ...more })
 
 test('contents go once no backup of the other zone can lack them; asked for even so, that is said', async () => {
   await say('i', 'erased since')
@@ -219,7 +219,7 @@ test('contents go once no backup of the other zone can lack them; asked for even
     )
   const receipt = async () => bring(await download(inner, there.maker), here)
   const file = () => download(outer, here.maker, params.packageId)
-  const holdsIt = async () => (await describeFile(await file(), outer.house.services.secrets)).lines.join().includes('erased since')
+  const holdsIt = async () => (await describeFile(await file(), outer.app.services.secrets)).lines.join().includes('erased since')
   const restore = () =>
     inner.inside((ctx) => ctx.query(sql`delete from exchange.held where stamp = (select max(stamp) from exchange.held)`))
   const { digest } = await here.maker.call(op.getSummary, { params })
@@ -243,7 +243,7 @@ test('contents go once no backup of the other zone can lack them; asked for even
 })
 
 test('rosters, of which there are thousands, are packed and entered last', async () => {
-  const roster = { stream: 'roster', key: randomUUID(), valueSealed: outer.house.services.secrets.seal('null') }
+  const roster = { stream: 'roster', key: randomUUID(), valueSealed: outer.app.services.secrets.seal('null') }
   await outer.inside((ctx) => ctx.query(insert('exchange.outgoing', roster)))
   await say('j', 'x')
   const params = { packageId: await approved(here) }
@@ -252,7 +252,7 @@ test('rosters, of which there are thousands, are packed and entered last', async
 })
 
 test('a notice leaves without what its approver cannot see, and not at all once it is taken back', async () => {
-  const [id, { services }, params] = [randomUUID(), inner.house, { packageId: randomUUID() }]
+  const [id, { services }, params] = [randomUUID(), inner.app, { packageId: randomUUID() }]
   const notice = { id, organisationId: id, title: '公示', text: '李\u200B明\u{E0041}\uFE01', fromOn: '2026-03-02', untilOn: '2026-03-09' }
   await inner.inside((ctx) => release(ctx, services, notice))
   await there.maker.call(op.makePackage, { params, body: {} })
@@ -270,7 +270,7 @@ test('a signed file that the database does not take keeps no other waiting in th
   writeFileSync(join(folder, '1'), await forged(2, { items: [item, item] }))
   writeFileSync(join(folder, '2'), await forged(3, { items: [{ ...item, key: '\0' }] }))
   writeFileSync(join(folder, '3'), await disc('g', 'good'))
-  await doPortion(inner.house.jobsPool, watchFolders({ ...inner.house.services, exchangeFolders: { inward: folder } }))
+  await runJobBatch(inner.app.jobsPool, watchFolders({ ...inner.app.services, exchangeFolders: { inward: folder } }))
   await enterAll(inner)
   expect([readdirSync(folder), kept.get('g')]).toEqual([['seen'], 'good'])
 })

@@ -2,7 +2,7 @@
 import { lstat, mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { mostBytes } from '#contract/core/exchange'
-import { DomainError, type Job, type Services, sql, type Within } from '#platform'
+import { DomainError, type Job, type Services, sql, type RunInTransaction } from '#platform'
 import { take } from './inbound.ts'
 import { look } from './envelope.ts'
 import { writePackage, writeReceipt, type Written } from './outbound.ts'
@@ -13,7 +13,7 @@ import { isPaired } from './streams.ts'
 const restMilliseconds = 60_000
 const audited = { county: '000000', subjectId: null, rows: 1 }
 
-async function readFolder(within: Within, services: Services, folder: string): Promise<void> {
+async function readFolder(within: RunInTransaction, services: Services, folder: string): Promise<void> {
   await mkdir(join(folder, 'seen'), { recursive: true })
   for (const name of (await readdir(folder)).toSorted()) {
     const path = join(folder, name)
@@ -41,7 +41,7 @@ async function lay(folder: string, { name, bytes }: Written): Promise<void> {
   await rename(join(folder, `.${name}`), join(folder, name))
 }
 
-async function fillFolder(within: Within, services: Services, folder: string): Promise<void> {
+async function fillFolder(within: RunInTransaction, services: Services, folder: string): Promise<void> {
   await mkdir(folder, { recursive: true })
   const due = await within((ctx) =>
     ctx.query(sql<{ id: string }>`select id from exchange.package where approved_by_name is not null and not has_left order by number`),

@@ -1,5 +1,16 @@
 /** What arrives: a file is judged and its items are put by in one transaction; a job then enters them one by one, as the system. */
-import { addJob, type Context, DomainError, insert, type Job, put, type Sentence, type Services, sql, wrong } from '#platform'
+import {
+  addJob,
+  type Context,
+  DomainError,
+  insert,
+  type Job,
+  put,
+  type LocalizedText,
+  type Services,
+  sql,
+  validationError,
+} from '#platform'
 import { emptyConfirmed } from './retention.ts'
 import { type Letter, open } from './envelope.ts'
 import { isAmong, listSent } from './outbound.ts'
@@ -70,7 +81,7 @@ export async function takeCode(ctx: Context, services: Services, typed: string) 
   const sent = await listSent(ctx)
   const one = sent.find((mark) => mark.code === code)
   if (one === undefined)
-    throw wrong(
+    throw validationError(
       'WRONG_CODE',
       'body.code',
       '回执码不对。请对照对方屏幕上的八位字符再输一次。',
@@ -100,12 +111,12 @@ async function enter(ctx: Context, services: Services, { stream: name, key, valu
   await stream.receive(ctx, services, key, parsed.data)
 }
 
-const unexpected: Sentence = {
+const unexpected: LocalizedText = {
   zh: '入库时出错，已记入日志。请重试；仍不行请联系系统管理员。',
   en: 'Entering it failed, which was logged. Try again, then ask the system administrator.',
 }
 
-const settle = (ctx: Context, { stream, key, stamp }: Waiting, refusal: Sentence | null) =>
+const settle = (ctx: Context, { stream, key, stamp }: Waiting, refusal: LocalizedText | null) =>
   ctx.query(sql`
     update exchange.incoming set waits = false, refusal = ${refusal && JSON.stringify(refusal)}::jsonb
       ${refusal === null ? sql`, value_sealed = null` : sql``}

@@ -1,5 +1,5 @@
 /** Each finding as a sentence: what happened, and what to do. */
-import type { Sentence } from '#platform'
+import type { LocalizedText } from '#platform'
 import type { Finding } from './protocol.ts'
 
 const sentences: Record<Finding['code'], [string, string]> = {
@@ -51,7 +51,7 @@ const sentences: Record<Finding['code'], [string, string]> = {
   ],
 }
 
-export function sentenceOf({ code, numbers }: Finding): Sentence {
+export function sentenceOf({ code, numbers }: Finding): LocalizedText {
   if (code === 'RECEIPT' && numbers.length === 0) return { zh: '回执已读取。', en: 'The receipt was read.' }
   const few = [...numbers.slice(0, 10), ...(numbers.length > 10 ? ['…'] : [])]
   const [zh, en] = sentences[code]

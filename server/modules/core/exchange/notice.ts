@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { Day, Id, line } from '#contract/schemas'
 import { findNode } from '#modules/directory/organisations'
-import { type Context, hashOf, put, type Services, sql, wrong } from '#platform'
+import { type Context, hashOf, put, type Services, sql, validationError } from '#platform'
 import { addDays, addWorkingDays, dayOf, daysFrom, tooPersonal } from '#rules'
 import { send, type Stream } from './streams.ts'
 
@@ -91,7 +91,7 @@ export async function release(ctx: Context, services: Services, { id, ...given }
   if (notice === undefined) {
     const [first] = error.issues
     const [zh = '', en = zh] = first?.message.split(' / ') ?? []
-    throw wrong('INVALID', `body.${first?.path.join('.') ?? ''}`, zh, en)
+    throw validationError('INVALID', `body.${first?.path.join('.') ?? ''}`, zh, en)
   }
   await keep(ctx, 'exchange.notice', id, { ...notice, contentHash: contentHashOf(notice) })
   await send(ctx, services, notices, id, notice)

@@ -1,6 +1,6 @@
 /** What leaves: packed by one person, read and approved by another, and written as a file as often as it is needed. */
 import { randomInt } from 'node:crypto'
-import { addJob, cannot, type Context, DomainError, insert, type Node, type Services, sql } from '#platform'
+import { addJob, domainError, type Context, DomainError, insert, type Node, type Services, sql } from '#platform'
 import type { Emptied } from './retention.ts'
 import { digestOf, type Letter, nameOf, seal } from './envelope.ts'
 import { findLink, isMine, lockLink, makeReceipt, note, peerOf } from './pairing.ts'
@@ -43,7 +43,7 @@ async function pack(ctx: Context, { zone, secrets }: Services, node: Node, id: s
     summed as (select stream, key, sum(size) over (order by ${isBulk}, turn) - size as before from first)
     select stream, key, o.value_sealed from summed s join exchange.outgoing o using (stream, key) where s.before < ${portionBytes} order by s.before
     for update of o`)
-  if (rows.length === 0) throw cannot('NOTHING_WAITS', '没有等候带出的内容。', 'Nothing waits to be carried.')
+  if (rows.length === 0) throw domainError('NOTHING_WAITS', '没有等候带出的内容。', 'Nothing waits to be carried.')
   const all = rows.map(({ stream, key, valueSealed }): Item => ({ stream, key, value: JSON.parse(secrets.open(valueSealed)) }))
   const { true: items = [], false: dropped = [] } = Object.groupBy(all, (item) => `${mayLeave(zone, item)}`)
   if (dropped.length > 0) {
@@ -100,16 +100,20 @@ export async function approve(ctx: Context, { zone, secrets }: Services, node: N
   if (digestOf(secrets.open(letterSealed)) !== digest) throw new DomainError('STALE_VERSION')
   if (isApproved) return
   if ((await ctx.find(sql`select from exchange.package p where p.id = ${id} and ${isMine(ctx, sql`p.made_by`)}`)) !== undefined)
-    throw cannot(
+    throw domainError(
       'SAME_PERSON',
       '制作人不能自己批准，须由另一个人办理。',
       'Whoever made the package cannot approve it; another person does.',
     )
   if ((await ctx.find(sql`select from exchange.package where number < ${number} and approved_by_name is null`)) !== undefined)
-    throw cannot('EARLIER_FIRST', '前面还有没审批的包，请按编号先后审批。', 'An earlier package is not approved yet; go by their numbers.')
+    throw domainError(
+      'EARLIER_FIRST',
+      '前面还有没审批的包，请按编号先后审批。',
+      'An earlier package is not approved yet; go by their numbers.',
+    )
   const overtaken = sql`select from exchange.package p where id = ${id} and p.count > (select count(*) from exchange.outgoing where package_id = p.id)`
   if (zone === 'intranet' && (await ctx.find(overtaken)) !== undefined)
-    throw cannot(
+    throw domainError(
       'STALE_VERSION',
       '包里有内容在打包之后被更正或撤回了。请退回，重新打包。',
       'Something in it was corrected or taken back after it was packed. Unpack it and pack again.',
@@ -125,7 +129,7 @@ export async function unpack(ctx: Context, node: Node, id: string, keptBack: rea
   const one = await ctx.find(sql<{ number: number; by: string | null }>`
     select number, approved_by_name as by from exchange.package where id = ${id}`)
   if (one === undefined) return
-  if (one.by !== null) throw cannot('WRONG_STATE', '已批准的包不能退回。', 'A package that is approved cannot be unpacked.')
+  if (one.by !== null) throw domainError('WRONG_STATE', '已批准的包不能退回。', 'A package that is approved cannot be unpacked.')
   const { length: rows } = await ctx.query(
     sql`update exchange.outgoing set kept_by = ${ctx.account.name} where package_id = ${id} and ${isAmong(keptBack)} returning key`,
   )
@@ -149,10 +153,10 @@ export interface Written {
 /** Sealed anew each time, under the keys of the day. */
 export async function writePackage(ctx: Context, { zone, secrets }: Services, id: string): Promise<Written> {
   const one = await getPackage(ctx, id)
-  if (!one.isApproved) throw cannot('NOT_APPROVED', '这个包还没有批准，不能带出。', 'The package is not approved and cannot leave.')
+  if (!one.isApproved) throw domainError('NOT_APPROVED', '这个包还没有批准，不能带出。', 'The package is not approved and cannot leave.')
   const letter = JSON.parse(secrets.open(one.letterSealed)) as Letter
   if (!letter.items.every((item) => mayLeave(zone, item)))
-    throw cannot(
+    throw domainError(
       'NOT_RELEASED',
       '包里有已不准带出的内容，请报告安全管理员。',
       'It holds what is no longer released; tell the security administrator.',

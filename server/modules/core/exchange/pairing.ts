@@ -1,5 +1,5 @@
 /** What this zone knows of the other, and how they are paired: one person enters its card, another types the fingerprint that is shown over there. */
-import { cannot, type Context, insert, isOneOf, type Node, put, type Services, sql, wrong } from '#platform'
+import { domainError, type Context, insert, isOneOf, type Node, put, type Services, sql, validationError } from '#platform'
 import { type Card, fingerprintOf, readCard } from './envelope.ts'
 import { type Finding, type Known, type Mark, nextStamp, type Receipt, runsOf } from './protocol.ts'
 import { sentenceOf } from './messages.ts'
@@ -25,7 +25,7 @@ export const keepLink = (ctx: Context, link: Partial<Link>) => ctx.query(put('ex
 
 export function peerOf(link: Link | undefined): Card {
   if (link?.peer) return link.peer
-  throw cannot('NOT_PAIRED', '两个网还没有配对。请先交换公钥名片。', 'The zones are not paired yet. Exchange their cards first.')
+  throw domainError('NOT_PAIRED', '两个网还没有配对。请先交换公钥名片。', 'The zones are not paired yet. Exchange their cards first.')
 }
 
 export const listHeld = (ctx: Context) =>
@@ -62,14 +62,14 @@ export const hasOffered = async (ctx: Context): Promise<boolean> =>
 export async function offer(ctx: Context, { zone, secrets }: Services, node: Node, text: string): Promise<void> {
   const offered = readCard(text)
   if (offered === undefined)
-    throw wrong(
+    throw validationError(
       'NOT_A_CARD',
       'body.card',
       '这不是公钥名片。请选择对方下载的名片文件。',
       'This is no card. Choose the file of the other zone.',
     )
   if (offered.zone === zone || offered.signers.some((key) => secrets.signers.includes(key)))
-    throw wrong(
+    throw validationError(
       'NOT_A_CARD',
       'body.card',
       '这张名片不是对方的，或两个网用了同一份密钥。请用对方下载的名片。',
@@ -93,7 +93,7 @@ export async function confirm(ctx: Context, node: Node, typed: string): Promise<
   const card = offered ?? peer
   const bare = (text: string) => text.normalize('NFKC').toUpperCase().replaceAll(/[\s-]/g, '')
   if (card === null || bare(fingerprintOf(card)) !== bare(typed))
-    throw wrong(
+    throw validationError(
       'WRONG_FINGERPRINT',
       'body.fingerprint',
       '指纹和录入的名片对不上。请对照对方屏幕再输一次；仍不对，说明名片被换过，请重新录入。',
@@ -101,7 +101,7 @@ export async function confirm(ctx: Context, node: Node, typed: string): Promise<
     )
   if (offered === null) return
   if (await hasOffered(ctx))
-    throw cannot(
+    throw domainError(
       'SAME_PERSON',
       '录入名片的人不能自己核对，须由另一个人办理。',
       'Whoever entered the card cannot confirm it; another person does.',

@@ -6,7 +6,7 @@ import { z } from 'zod'
 import type { Zone } from '#contract/core/exchange'
 import { copyRosters, keepRoster, MemberCopy } from '#modules/directory/members'
 import { copiesOf, keepCopy, OrganisationCopy, pathUnder, superiorPaths, touchedBy } from '#modules/directory/organisations'
-import { cannot, type Context, type Job, type Node, type Projection, Scope, type Secrets, type Services, sql } from '#platform'
+import { domainError, type Context, type Job, type Node, type Projection, Scope, type Secrets, type Services, sql } from '#platform'
 import { cardOf } from './envelope.ts'
 import { findLink, keepLink } from './pairing.ts'
 import { isAtTop } from './status.ts'
@@ -21,7 +21,7 @@ async function mustFit(ctx: Context, id: string, copy: z.output<typeof Organisat
   const isOwn = copy.path === pathUnder(superiorPaths(copy.path).at(-1) ?? '', id)
   const stays = known === undefined || (isAtTop(known) ? isAtTop(copy) && copy.dissolvedOn === null : !isAtTop({ ...copy, parentId: null }))
   if (!isOwn || !stays)
-    throw cannot(
+    throw domainError(
       'REFUSED',
       '这样的组织变动在外网办不出来，没有入库。请报告安全管理员。',
       'No act in the extranet changes the tree in this way, so it was not entered. Tell the security administrator.',
@@ -29,7 +29,7 @@ async function mustFit(ctx: Context, id: string, copy: z.output<typeof Organisat
   const held = sql`select from platform.post where node_id = ${id} and coalesce(until_day >= platform.today(), true) limit 1`
   const changes = known !== undefined && (known.path !== copy.path || known.county !== copy.county || copy.dissolvedOn !== null)
   if (changes && (await ctx.find(held)) !== undefined)
-    throw cannot(
+    throw domainError(
       'REFUSED',
       '这个组织撤销了，或换了上级、所在县，而内网有人在这里任岗。请安全管理员核实后结束这些岗位，再重试，然后重新授予。',
       'It is dissolved, or has another superior or county, and posts of the intranet stand at it. A security administrator checks that and ends them; then try again, and grant them anew.',

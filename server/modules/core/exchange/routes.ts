@@ -1,6 +1,6 @@
 import * as contract from '#contract/core/exchange'
 import type { Operation, ReturnsOf } from '#contract/operation'
-import { type Call, cannot, type Context, done, handle, type Handled, type Services } from '#platform'
+import { type Call, domainError, type Context, done, handle, type RouteHandler, type Services } from '#platform'
 import { retry, take, takeCode } from './inbound.ts'
 import { approve, make, putBack, summarise, unpack, writePackage, writeReceipt } from './outbound.ts'
 import { confirm, offer } from './pairing.ts'
@@ -9,12 +9,16 @@ import { exchangeOf, isAtTop } from './status.ts'
 const atTop = <O extends Operation>(operation: O, work: (ctx: Context, call: Call<O>) => Promise<ReturnsOf<O>>) =>
   handle(operation, (ctx, call) => {
     if (isAtTop(call.node)) return work(ctx, call)
-    throw cannot('NOT_AT_TOP', '内外网交换由最高一级党委的交换员办理。', 'The exchange is up to the officers of the highest committee.')
+    throw domainError(
+      'NOT_AT_TOP',
+      '内外网交换由最高一级党委的交换员办理。',
+      'The exchange is up to the officers of the highest committee.',
+    )
   })
 
 const mediaType = 'application/octet-stream'
 
-export const exchangeHandlers = (services: Services): Handled[] => [
+export const exchangeHandlers = (services: Services): RouteHandler[] => [
   atTop(contract.getExchange, (ctx) => exchangeOf(ctx, services)),
   atTop(contract.offerCard, (ctx, { node, body }) => done(offer(ctx, services, node, body.card))),
   atTop(contract.confirmCard, (ctx, { node, body }) => done(confirm(ctx, node, body.fingerprint))),

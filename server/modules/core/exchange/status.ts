@@ -3,7 +3,7 @@ import type { getExchange } from '#contract/core/exchange'
 import type { ReturnsOf } from '#contract/operation'
 import { holds, isAgency } from '#contract/roles'
 import { superiorPaths } from '#modules/directory/organisations'
-import { type Context, type Node, type Sentence, type Services, sql, type Task, type TasksOf } from '#platform'
+import { type Context, type Node, type LocalizedText, type Services, sql, type Task, type TasksOf } from '#platform'
 import { dayOf, daysFrom } from '#rules'
 import { cardOf, fingerprintOf, writeCard } from './envelope.ts'
 import { waits } from './outbound.ts'
@@ -39,7 +39,7 @@ export async function exchangeOf(ctx: Context, { zone, secrets }: Services): Pro
     select stream, count(*)::int as count from exchange.outgoing where ${waits} group by stream order by stream`)
   const kept = await ctx.query(sql<{ stream: string; key: string; valueSealed: Buffer; by: string }>`
     select stream, key, value_sealed, kept_by as by from exchange.outgoing where kept_by is not null order by turn limit 200`)
-  const refused = await ctx.query(sql<{ stream: string; key: string; valueSealed: Buffer; refusal: Sentence }>`
+  const refused = await ctx.query(sql<{ stream: string; key: string; valueSealed: Buffer; refusal: LocalizedText }>`
     select stream, key, value_sealed, refusal from exchange.incoming where refusal is not null order by stamp, place limit 20`)
   const journal = await ctx.query(sql<Finding & { id: number; at: string }>`
     select id, at, code, numbers from exchange.journal order by id desc limit 30`)

@@ -1,12 +1,12 @@
 /** What other modules use: a stream is one kind of thing that crosses, from the zone that is its master. */
 import type { z } from 'zod'
 import type { Zone } from '#contract/core/exchange'
-import { type Context, DomainError, put, type Sentence, type Services, sql } from '#platform'
+import { type Context, DomainError, put, type LocalizedText, type Services, sql } from '#platform'
 import { mayLeave } from './protocol.ts'
 
 export interface Stream<T> {
   name: string
-  words: Sentence
+  words: LocalizedText
   /** The master zone. A stream from the intranet must stand in exportAllowlist.ts. */
   from: Zone
   /** Strict. Asked when a value is sent and when it arrives. */
@@ -20,7 +20,7 @@ export interface Stream<T> {
 /** By name; filled in `Module.provides`. */
 export const streams = new Map<string, Stream<unknown>>()
 
-export const wordsOf = (name: string): Sentence => streams.get(name)?.words ?? { zh: name, en: name }
+export const wordsOf = (name: string): LocalizedText => streams.get(name)?.words ?? { zh: name, en: name }
 
 /** Null for a deletion; empty for what this zone cannot read. */
 export function lineOf(name: string, value: unknown): string | null {

@@ -1,5 +1,5 @@
 /** Sound and picture outlast the request that let them in, so whoever is in a room is asked about again each minute. */
-import { type Context, DomainError, inNameOf, type Job, type Services } from '#platform'
+import { type Context, DomainError, onBehalfOf, type Job, type Services } from '#platform'
 import { revokeAll } from './invitations.ts'
 import { inRoom, type Room } from './room.ts'
 import { getSeat, partOf } from './seats.ts'
@@ -9,7 +9,7 @@ async function mayStay(ctx: Context, services: Services, room: Room, seatId: str
   const account = await services.identity.ofSession(ctx, sessionId)
   if (account === undefined) return false
   try {
-    await ctx.as({ ...inNameOf(account), record: room.id }, (own) => partOf(own, room))
+    await ctx.as({ ...onBehalfOf(account), record: room.id }, (own) => partOf(own, room))
     return true
   } catch (error) {
     if (!(error instanceof DomainError)) throw error

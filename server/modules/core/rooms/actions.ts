@@ -1,5 +1,5 @@
 /** What is done in a room: writing, recording by consent, removing somebody, ending it. */
-import { cannot, type Context, forgetFiles, insert, sql } from '#platform'
+import { domainError, type Context, deleteFiles, insert, sql } from '#platform'
 import { alignAfter, type Engine } from './engine.ts'
 import { stopRinging } from './rings.ts'
 import { announce, happened, itself, keptMonths, keyOf, of, type Room } from './room.ts'
@@ -42,12 +42,12 @@ export async function setRecording(ctx: Context, engine: Engine, room: Room, hos
   await alignAfter(ctx, engine, room)
 }
 
-export const notForThisPart = (zh: string, en: string) => cannot('NOT_FOR_THIS_PART', zh, en)
+export const notForThisPart = (zh: string, en: string) => domainError('NOT_FOR_THIS_PART', zh, en)
 
 export async function consent(ctx: Context, engine: Engine, room: Room, seat: Seat, consents: boolean): Promise<void> {
   if (seat.part === 'WATCHER') throw notForThisPart('旁看的人不会被录，不用表态。', 'Who only watches is never recorded, and is not asked.')
   if (room.recordingSince === null)
-    throw cannot('NOT_RECORDING', '现在没有在录像。再录的时候会重新问您。', 'Nothing is being recorded. You will be asked when it is.')
+    throw domainError('NOT_RECORDING', '现在没有在录像。再录的时候会重新问您。', 'Nothing is being recorded. You will be asked when it is.')
   if (seat.consents === consents) return
   await setConsent(ctx, room, seat, consents)
   await announce(
@@ -92,6 +92,6 @@ export async function close(ctx: Context, engine: Engine, room: Room): Promise<v
   await ctx.query(sql`delete from rooms.invitation where ${of(room)}`)
   await ctx.query(sql`update rooms.seat set removed = true where ${of(room)} and part = 'GUEST'`)
   const shown = await ctx.query(sql<{ id: string }>`delete from rooms.picture where ${of(room)} and use = 'DOCUMENT' returning id`)
-  await forgetFiles(ctx, sql`id = any(${shown.map(({ id }) => id)}::uuid[])`)
+  await deleteFiles(ctx, sql`id = any(${shown.map(({ id }) => id)}::uuid[])`)
   await alignAfter(ctx, engine, room)
 }

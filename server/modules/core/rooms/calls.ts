@@ -3,7 +3,19 @@ import type { BodyOf } from '#contract/operation'
 import { reaches } from '#contract/roles'
 import { callers, type putCall } from '#contract/core/rooms'
 import { findOffered } from '#modules/directory/registers'
-import { attempt, cannot, type Context, DomainError, hashOf, holdersOf, idOf, type Node, type Post, type Services, sql } from '#platform'
+import {
+  rateLimit,
+  domainError,
+  type Context,
+  DomainError,
+  hashOf,
+  holdersOf,
+  idOf,
+  type Node,
+  type Post,
+  type Services,
+  sql,
+} from '#platform'
 import { ringInto } from './rings.ts'
 import { findRoom, happened, inRoom, of, openRoom, type RoomKind } from './room.ts'
 
@@ -15,7 +27,7 @@ const mayCall = (post: Post, place: Node): boolean =>
   reaches(post, place) || post.node.parentId === place.id || place.county.startsWith(post.node.county.replace(/(00){1,2}$/, ''))
 
 const outOfReach = () =>
-  cannot(
+  domainError(
     'OUT_OF_REACH',
     '视频呼叫要用工作岗位，可以打给下级、直接上级和本地区的单位。请切换岗位，或改打电话。',
     'Video calls are made in an office: to places below, the one directly above, and those of your own area. Change post, or telephone.',
@@ -44,18 +56,18 @@ export async function call(ctx: Context, services: Services, callId: string, { o
   const people = duty?.map((person) => person.id) ?? holders
   if (people.length === 0)
     throw duty === undefined
-      ? cannot(
+      ? domainError(
           'NOBODY_ANSWERS',
           `${place.name}没有别的人能接视频，请打电话。`,
           `Nobody else at ${place.name} can take a video call; telephone.`,
         )
-      : cannot(
+      : domainError(
           'NOBODY_ANSWERS',
           '这个班的值班人在这里没有账号，或就是您自己。请打值班电话。',
           'Who is on duty has no account here, or is you. Ring the duty telephone.',
         )
-  await attempt(ctx, 'call', services.secrets.passing('caller', me), ...most.inAll)
-  await attempt(ctx, 'call', services.secrets.passing('called', `${me} ${place.id}`), ...most.toOne)
+  await rateLimit(ctx, 'call', services.secrets.passing('caller', me), ...most.inAll)
+  await rateLimit(ctx, 'call', services.secrets.passing('called', `${me} ${place.id}`), ...most.toOne)
   await openRoom(ctx, { id, at: place, kind: 'call', subjectId: me, title: [...new Set([post.node.name, place.name])].join(' — ') })
   await inRoom(ctx, id, async (part, room) => {
     await ringInto(part, room, people, duty?.map(({ name }) => name).join('、') ?? place.name)

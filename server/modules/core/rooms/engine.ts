@@ -1,6 +1,18 @@
 /** Between the tables and the video engine: what the tables say holds, and the engine is brought into line with it; what the engine saw is written down. */
 import { createReadStream } from 'node:fs'
-import { addJob, type Context, insert, isId, type Job, put, type Services, sql, transact, type VideoEvent, type Within } from '#platform'
+import {
+  addJob,
+  type Context,
+  insert,
+  isId,
+  type Job,
+  put,
+  type Services,
+  sql,
+  transact,
+  type VideoEvent,
+  type RunInTransaction,
+} from '#platform'
 import { stopRinging } from './rings.ts'
 import { findRoom, inRoom, keyOf, of, type Room } from './room.ts'
 
@@ -60,7 +72,7 @@ interface Sitter {
 /** Writes down who came and went, and keeps what was recorded. Each may be heard twice. */
 export async function hear(services: Services, event: VideoEvent): Promise<void> {
   if (!isId(event.room) || !isId(event.person)) return
-  const within: Within = (work) => transact(services.pool, work)
+  const within: RunInTransaction = (work) => transact(services.pool, work)
   const room = await within((ctx) => findRoom(ctx, event.room))
   if (room === undefined) return
   const inside = <T>(work: (ctx: Context) => Promise<T>) => within((ctx) => inRoom(ctx, room.id, work))

@@ -1,5 +1,5 @@
 /** A link that lets guests in without an account. The secret stands behind its `#`, which no server and no proxy is sent. */
-import { cannot, type Context, DomainError, hashOf, idOf, insert, type Services, sql } from '#platform'
+import { domainError, type Context, DomainError, hashOf, idOf, insert, type Services, sql } from '#platform'
 import { alignAfter, type Engine } from './engine.ts'
 import { announce, happened, inRoom, keyOf, mustBeOpen, of, type Room } from './room.ts'
 import { getSeat, removed, roomBySecret, type Seat, secretOf } from './seats.ts'
@@ -41,7 +41,7 @@ export async function revokeAll(ctx: Context, engine: Engine, room: Room): Promi
 }
 
 const over = () =>
-  cannot(
+  domainError(
     'INVITATION_OVER',
     '这个邀请已过期或已作废，请向邀请您的人要一个新的。',
     'This invitation has expired or was revoked; ask for a new one.',

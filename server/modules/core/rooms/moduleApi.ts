@@ -2,7 +2,7 @@
  * What the module whose room it is may do with it. Nothing here asks who calls: that is settled before. A room that was never opened is empty, and
  * takes no notice. Await one before the next on the same `ctx`.
  */
-import { type Context, DomainError, type Sentence, sql } from '#platform'
+import { type Context, DomainError, type LocalizedText, sql } from '#platform'
 import { close } from './actions.ts'
 import { alignAfter, type Engine, tellRoom } from './engine.ts'
 import { revokeAll } from './invitations.ts'
@@ -59,7 +59,7 @@ export async function ring(ctx: Context, engine: Engine, roomId: string, account
 }
 
 /** Says something to everybody in the room, in nobody's name. */
-export async function sayInRoom(ctx: Context, engine: Engine, roomId: string, text: Sentence): Promise<void> {
+export async function sayInRoom(ctx: Context, engine: Engine, roomId: string, text: LocalizedText): Promise<void> {
   await ifOpened(ctx, roomId, async (part, room) => {
     await announce(part, room, text)
     tellRoom(part, engine, room)

@@ -1,5 +1,16 @@
 /** Pictures in a room: a page shown to everybody, or what a camera shows, taken into the evidence where all are told of it. */
-import { cannot, type Context, DomainError, hashOf, holdStrangersFiles, idOf, insert, type Services, sql, strangers } from '#platform'
+import {
+  domainError,
+  type Context,
+  DomainError,
+  hashOf,
+  claimAnonymousFiles,
+  idOf,
+  insert,
+  type Services,
+  sql,
+  anonymousOwner,
+} from '#platform'
 import { notForThisPart } from './actions.ts'
 import { announce, happened, itself, keyOf, of, type Room } from './room.ts'
 import { getSeat, isThere, type Seat } from './seats.ts'
@@ -20,7 +31,7 @@ async function subjectOf(ctx: Context, room: Room, seat: Seat, ofId: string): Pr
       `${subject.name} shows nothing now; take the picture when they are connected.`,
     )
   if (!(subject.consents ?? room.recordingSince === null))
-    throw cannot(
+    throw domainError(
       'NO_CONSENT',
       `${subject.name}没有同意录像，不能留下这一方的画面。请用文字记下看到的情况。`,
       `${subject.name} has not consented to being recorded, so no picture of theirs is kept. Write down what you saw.`,
@@ -47,7 +58,7 @@ export async function putPicture(
   }
   if ((await seated(judge)) === undefined) return
   // As a stranger's: always a JPEG that is small enough for a weak line.
-  const prepared = await files.prepare(sent, strangers).catch((error: unknown) => {
+  const prepared = await files.prepare(sent, anonymousOwner).catch((error: unknown) => {
     if (error instanceof DomainError && error.code === 'FILE_TYPE_REFUSED') return undefined
     throw error
   })
@@ -62,8 +73,8 @@ export async function putPicture(
   await seated(async (ctx, room, seat) => {
     const { id, subject } = (await judge(ctx, room, seat)) ?? {}
     if (id === undefined) return
-    await files.put(ctx, id, `${id}.jpg`, prepared, strangers)
-    await holdStrangersFiles(ctx, [id])
+    await files.put(ctx, id, `${id}.jpg`, prepared, anonymousOwner)
+    await claimAnonymousFiles(ctx, [id])
     const whose = { seatId: seat.id, byName: seat.name, ofName: subject?.name ?? '', ofAccountId: subject?.accountId }
     await ctx.query(insert('rooms.picture', { ...keyOf(room), id, at: ctx.now, use, ...whose }))
     if (subject === undefined) await ctx.query(sql`update rooms.room set shown_id = ${id} where ${itself(room)}`)

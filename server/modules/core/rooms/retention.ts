@@ -1,7 +1,7 @@
 /** What a room leaves: recordings and pictures, who may look at them, and their end (ROOM-KEEP). */
 import type { z } from 'zod'
 import type { RoomRecord } from '#contract/core/rooms'
-import { type Context, DomainError, forgetFiles, type Job, type Services, sql } from '#platform'
+import { type Context, DomainError, deleteFiles, type Job, type Services, sql } from '#platform'
 import { close } from './actions.ts'
 import { inRoom, keptMonths, of, type Room, roomKinds } from './room.ts'
 
@@ -58,7 +58,7 @@ export const forgetJob: Job = {
       ...(await ctx.query(sql<{ id: string }>`delete from rooms.recording where started_at < ${end} returning id`)),
       ...(await ctx.query(sql<{ id: string }>`delete from rooms.picture where at < ${end} returning id`)),
     ]
-    await forgetFiles(ctx, sql`id = any(${files.map(({ id }) => id)}::uuid[])`)
+    await deleteFiles(ctx, sql`id = any(${files.map(({ id }) => id)}::uuid[])`)
     await ctx.query(sql`delete from rooms.message where at < ${end}`)
     await ctx.query(sql`delete from rooms.seat where since < ${end}`)
     await ctx.query(sql`delete from rooms.ring where at < ${end}`)

@@ -1,7 +1,19 @@
 /** Ringing somebody into a room: at once where the app is open, by push where it is not, and on 今天 while they are waited for. */
 import type { z } from 'zod'
 import type { Ring, RoomView } from '#contract/core/rooms'
-import { addJob, type Channel, type Context, type Job, put, sendAtOnce, type Services, sql, type Task, tell, transact } from '#platform'
+import {
+  addJob,
+  type Channel,
+  type Context,
+  type Job,
+  put,
+  sendAtOnce,
+  type Services,
+  sql,
+  type Task,
+  notifyAll,
+  transact,
+} from '#platform'
 import { findRoom, keyOf, mustBeOpen, of, type Room } from './room.ts'
 
 const ringSeconds = 60
@@ -25,7 +37,7 @@ export async function ringInto(ctx: Context, room: Room, accountIds: readonly st
   const byName = [post?.node.name, account?.name].filter(Boolean).join(' ')
   const rings = people.map((accountId) => ({ ...keyOf(room), accountId, whom, byName, at: ctx.now, state: 'RINGING' }))
   await ctx.query(put('rooms.ring', ['county', 'roomId', 'accountId'], rings))
-  await tell(ctx, people, {
+  await notifyAll(ctx, people, {
     kind: 'rooms.called',
     title: { zh: `${byName}视频呼叫您`, en: `${byName} called you by video` },
     body: { zh: room.title, en: room.title },

@@ -2,8 +2,8 @@
 import { randomUUID } from 'node:crypto'
 import type { RoomPart } from '#contract/core/rooms'
 import { findPlaces } from '#modules/directory/agencies'
-import { cannot, type Context, DomainError, insert, type Node, type Sentence, sql } from '#platform'
-import { count, everywhere } from '#rules'
+import { domainError, type Context, DomainError, insert, type Node, type LocalizedText, sql } from '#platform'
+import { count, nationalDefault } from '#rules'
 
 export interface Room {
   county: string
@@ -33,7 +33,7 @@ export interface RoomKind {
 /** By the name of the kind; set in `Module.provides`. */
 export const roomKinds = new Map<string, RoomKind>()
 
-export const keptMonths = (): number => count('ROOM-KEEP', 'months', everywhere)
+export const keptMonths = (): number => count('ROOM-KEEP', 'months', nationalDefault)
 
 const columns = sql`county, id, organisation_id, kind, subject_id, title, href, ended_at, recording_since, recording_seat_id, shown_id`
 
@@ -78,11 +78,11 @@ export async function openRoom(ctx: Context, { id, at, kind, subjectId, title, h
 }
 
 export function mustBeOpen({ endedAt }: Room): void {
-  if (endedAt !== null) throw cannot('ROOM_ENDED', '这次视频已经结束。', 'This video room has ended.')
+  if (endedAt !== null) throw domainError('ROOM_ENDED', '这次视频已经结束。', 'This video room has ended.')
 }
 
 /** Says something to everybody in the room, and to who comes later. */
-export const announce = (ctx: Context, room: Room, text: Sentence): Promise<unknown> =>
+export const announce = (ctx: Context, room: Room, text: LocalizedText): Promise<unknown> =>
   ctx.query(insert('rooms.message', { ...keyOf(room), id: randomUUID(), at: ctx.now, text }))
 
 /** Event and audit, at the place whose room it is. */

@@ -12,13 +12,13 @@ import { listNotifications } from '#contract/portal/notifications'
 import { putEntry } from '#contract/directory/registers'
 import * as rooms from '#contract/core/rooms'
 import { listMyTasks } from '#contract/portal/tasks'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
-import { type Context, doPortion, inNameOf, sql, transact } from '#platform'
+import { createTestApp, type TestApp, type Person } from '#test-app'
+import { type Context, runJobBatch, onBehalfOf, sql, transact } from '#platform'
 import { callPlace, enter, enterByLink, readLink, type Sitter } from '../../../test/rooms.ts'
 import { hear } from './engine.ts'
 import { putOut, roomsNow } from './index.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let origin: string
 let secretary: Person
 let recorder: Person
@@ -27,19 +27,19 @@ let caller: Person
 const patience = { timeout: 10_000 }
 
 beforeAll(async () => {
-  home = await openTestHouse()
-  origin = await home.house.app.listen({ port: 0, host: '127.0.0.1' })
-  secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
-  recorder = await home.signIn('RECORDER', '甲村党支部', { name: '白云芬' })
-  outsider = await home.signIn('BRANCH_SECRETARY', '丙村党支部', { name: '外人' })
+  testApp = await createTestApp()
+  origin = await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
+  recorder = await testApp.signIn('RECORDER', '甲村党支部', { name: '白云芬' })
+  outsider = await testApp.signIn('BRANCH_SECRETARY', '丙村党支部', { name: '外人' })
 })
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
-const branch = () => home.node('甲村党支部').id
+const branch = () => testApp.node('甲村党支部').id
 const tasksOf = async (person: Person, kind: string) => (await person.call(listMyTasks)).items.filter((task) => task.kind === kind)
-const later = (sets: ReturnType<typeof sql>) => home.inside((ctx) => ctx.query(sets))
+const later = (sets: ReturnType<typeof sql>) => testApp.inside((ctx) => ctx.query(sets))
 const doJob = (name: string, payload = {}) =>
-  Promise.all(home.house.jobs.filter((job) => job.name === name).map((job) => doPortion(home.house.jobsPool, job, payload)))
+  Promise.all(testApp.app.jobs.filter((job) => job.name === name).map((job) => runJobBatch(testApp.app.jobsPool, job, payload)))
 const picture = () =>
   sharp({ create: { width: 64, height: 36, channels: 3, background: '#0b6e5b' } })
     .png()
@@ -47,7 +47,7 @@ const picture = () =>
 const invite = (host: Sitter, invitationId = randomUUID()) => host.do(rooms.putInvitation, { params: { invitationId }, body: {} })
 
 async function ringBranch() {
-  caller = await home.signIn('ORG_DEPARTMENT', '甲县委', { name: '周丽萍' })
+  caller = await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '周丽萍' })
   const roomId = await callPlace(caller, branch())
   return { roomId, host: await enter(caller, roomId) }
 }
@@ -81,7 +81,7 @@ describe('a call', () => {
     expect((await host.sees()).rung).toEqual([{ whom: '甲村党支部', state: 'RINGING' }])
     expect(await tasksOf(recorder, 'rooms.answer')).toMatchObject([{ href: `/rooms/${roomId}`, act: { zh: '接听' } }])
     await doJob('rooms.wake', { id: roomId, people: [secretary.accountId] })
-    expect(home.digests.map(({ accountId }) => accountId)).toEqual([secretary.accountId])
+    expect(testApp.digests.map(({ accountId }) => accountId)).toEqual([secretary.accountId])
     expect(await outsider.refusal(rooms.enterRoom, { params: { roomId }, body: {} })).toMatchObject({ status: 404 })
     await enter(secretary, roomId)
     expect((await host.sees()).rung).toEqual([])
@@ -109,13 +109,13 @@ describe('a call', () => {
 
   test('is made by an office, within its reach, once when sent twice, and not without end', async () => {
     const refusal = (person: Person, name: string) =>
-      person.refusal(rooms.putCall, { params: { callId: randomUUID() }, body: { organisationId: home.node(name).id } })
+      person.refusal(rooms.putCall, { params: { callId: randomUUID() }, body: { organisationId: testApp.node(name).id } })
     expect(await refusal(outsider, '甲村党支部')).toMatchObject({ code: 'OUT_OF_REACH' })
     expect(await refusal(secretary, '省委')).toMatchObject({ code: 'OUT_OF_REACH' })
-    expect(await refusal(await home.signIn('MEMBER', '乙村党支部'), '甲村党支部')).toMatchObject({ code: 'OUT_OF_REACH' })
+    expect(await refusal(await testApp.signIn('MEMBER', '乙村党支部'), '甲村党支部')).toMatchObject({ code: 'OUT_OF_REACH' })
     expect(await refusal(secretary, '乙村党支部')).toMatchObject({ code: 'NOBODY_ANSWERS' })
-    const eager = await home.signIn('COMMITTEE_ADMIN', '乙镇党委')
-    const asked = (callId: string) => ({ params: { callId }, body: { organisationId: home.node('丙村党支部').id } })
+    const eager = await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委')
+    const asked = (callId: string) => ({ params: { callId }, body: { organisationId: testApp.node('丙村党支部').id } })
     const once = asked(randomUUID())
     expect(await eager.call(rooms.putCall, once)).toEqual(await eager.call(rooms.putCall, once))
     const statuses: number[] = []
@@ -126,9 +126,9 @@ describe('a call', () => {
 
   test('to who is on duty rings for them alone', async () => {
     const id = randomUUID()
-    const clerk = await home.signIn('RECORDER', '甲镇党委', { name: '罗小琴' })
-    const other = await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '赵国华' })
-    const town = home.node('甲镇党委').id
+    const clerk = await testApp.signIn('RECORDER', '甲镇党委', { name: '罗小琴' })
+    const other = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '赵国华' })
+    const town = testApp.node('甲镇党委').id
     const answers = { name: '夜班', who: '罗小琴', leader: '赵国华', phone: '0873-5221234' }
     await other.call(putEntry, { params: { organisationId: town, register: 'shifts', entryId: id }, body: { answers } })
     await callPlace(secretary, town, id)
@@ -154,7 +154,7 @@ describe('in a room', () => {
     ])
     expect((await called.sees()).messages).toMatchObject([{ name: '李阿普', text: { zh: '听得到吗' } }])
     await expect.poll(() => again.all.find(({ name }) => name === '白云芬')?.mayPublish, patience).toBe(false)
-    const wall = await transact(home.house.pool, (ctx) => roomsNow(ctx, [roomId, randomUUID()]))
+    const wall = await transact(testApp.app.pool, (ctx) => roomsNow(ctx, [roomId, randomUUID()]))
     expect([...wall.values()].map((room) => room.people.length)).toEqual([2])
     expect(await called.refusal(rooms.endRoom)).toMatchObject({ code: 'NOT_HOST' })
     await host.do(rooms.endRoom)
@@ -165,7 +165,7 @@ describe('in a room', () => {
 
   test('a key opens its own seat, for its owner, while they are signed in; no scope opens the rows', async () => {
     const { roomId, host } = await ringBranch()
-    const person = await secretary.elsewhere(home.house)
+    const person = await secretary.elsewhere(testApp.app)
     const called = await enter(person, roomId)
     await called.says('你好')
     expect(await person.refusal(rooms.getRoom, { params: { seatId: host.seatId }, secret: called.key })).toMatchObject({ status: 404 })
@@ -173,13 +173,13 @@ describe('in a room', () => {
     expect(await outsider.refusal(rooms.getRoom, stolen)).toMatchObject({ status: 404 })
     await person.call(signOut)
     expect(await called.refusal(rooms.getRoom)).toMatchObject({ status: 401 })
-    const above = inNameOf(
+    const above = onBehalfOf(
       { id: caller.accountId },
-      { id: caller.postId, role: 'ORG_DEPARTMENT', node: home.node('省委'), from: '', until: null },
+      { id: caller.postId, role: 'ORG_DEPARTMENT', node: testApp.node('省委'), from: '', until: null },
     )
     const count = (ctx: Context) =>
       ctx.query(sql`select from rooms.seat union all select from rooms.message union all select from rooms.span`)
-    expect(await transact(home.house.pool, count, { caller: above })).toEqual([])
+    expect(await transact(testApp.app.pool, count, { caller: above })).toEqual([])
   })
 
   test('a guest needs only the link, is shown as a guest, reads nothing from before, and goes with the link', async () => {
@@ -190,9 +190,9 @@ describe('in a room', () => {
     })
     const { url } = await invite(host)
     const { invitationId, secret } = readLink(url)
-    const look = (given = secret) => home.stranger.refusal(rooms.getInvitation, { params: { invitationId }, secret: given })
+    const look = (given = secret) => testApp.stranger.refusal(rooms.getInvitation, { params: { invitationId }, secret: given })
     expect(await look(`${secret}x`)).toMatchObject({ status: 404 })
-    const guest = await enterByLink(home.stranger, url, '周丽萍')
+    const guest = await enterByLink(testApp.stranger, url, '周丽萍')
     const sitting = await guest.sit(origin)
     expect(await guest.sees()).toMatchObject({ messages: [], invitations: [] })
     expect((await host.sees()).people.at(-1)).toMatchObject({ name: '周丽萍', part: 'GUEST' })
@@ -202,7 +202,7 @@ describe('in a room', () => {
     const old = readLink((await invite(host)).url)
     await later(sql`update rooms.invitation set until = until - interval '4 hours 1 second' where id = ${old.invitationId}`)
     expect(
-      await home.stranger.refusal(rooms.getInvitation, { params: { invitationId: old.invitationId }, secret: old.secret }),
+      await testApp.stranger.refusal(rooms.getInvitation, { params: { invitationId: old.invitationId }, secret: old.secret }),
     ).toMatchObject({
       code: 'INVITATION_OVER',
     })
@@ -218,20 +218,20 @@ describe('in a room', () => {
     expect(await secretary.refusal(rooms.enterRoom, { params: { roomId }, body: { watches: true } })).toMatchObject({ code: 'REMOVED' })
     await host.do(rooms.putRemoval, removal(false))
     const back = await called.sit(origin)
-    await transact(home.house.pool, (ctx) => putOut(ctx, home.house.services, roomId, secretary.accountId))
+    await transact(testApp.app.pool, (ctx) => putOut(ctx, testApp.app.services, roomId, secretary.accountId))
     await expect.poll(() => back.ending, patience).toBe('thrownOut')
   })
 
   test('who has lost the post, or was signed out, does nothing more with the key and does not stay; the links of a host go too', async () => {
-    const leaving = await home.signIn('RECORDER', '甲村党支部', { name: '卸任的' })
+    const leaving = await testApp.signIn('RECORDER', '甲村党支部', { name: '卸任的' })
     const { roomId, host } = await ringBranch()
-    const lost = await secretary.elsewhere(home.house)
+    const lost = await secretary.elsewhere(testApp.app)
     const [former, stolen, staying] = [await enter(leaving, roomId), await enter(lost, roomId), await enter(recorder, roomId)]
-    const guest = await enterByLink(home.stranger, (await invite(host)).url, '来宾')
+    const guest = await enterByLink(testApp.stranger, (await invite(host)).url, '来宾')
     const sittings = await Promise.all([former, stolen, host, guest, staying].map((sitter) => sitSeen(sitter, staying)))
     const endPost = async ({ postId }: Person) => {
-      await home.inside((ctx) => home.house.services.identity.endPost(ctx, postId))
-      home.house.services.forget()
+      await testApp.inside((ctx) => testApp.app.services.identity.endPost(ctx, postId))
+      testApp.app.services.forget()
     }
     await Promise.all([endPost(leaving), lost.call(signOut)])
     for (const operation of [rooms.getRoom, rooms.getGrant]) expect(await former.refusal(operation)).toMatchObject({ status: 404 })
@@ -247,7 +247,7 @@ describe('in a room', () => {
   test('a guest reads nothing unseen, and keeps no spare seat; a host who is put out does not come back by their own link', async () => {
     const { roomId, host, called } = await answered()
     const { url } = await invite(host)
-    const [guest, spare] = [await enterByLink(home.stranger, url, '来宾'), await enterByLink(home.stranger, url, '另一个')]
+    const [guest, spare] = [await enterByLink(testApp.stranger, url, '来宾'), await enterByLink(testApp.stranger, url, '另一个')]
     await called.says('内部的话')
     await called.do(rooms.putPicture, { params: { pictureId: randomUUID() }, body: await picture() })
     const page = { params: { pictureId: (await host.sees()).shown?.pictureId ?? '' } }
@@ -259,15 +259,15 @@ describe('in a room', () => {
     await host.do(rooms.putRemoval, { params: { otherId: guest.seatId }, body: { removed: true } })
     expect(await spare.refusal(rooms.getGrant)).toMatchObject({ code: 'REMOVED' })
     const { invitationId, secret } = readLink((await invite(host)).url)
-    await transact(home.house.pool, (ctx) => putOut(ctx, home.house.services, roomId, caller.accountId))
-    expect(await home.stranger.refusal(rooms.getInvitation, { params: { invitationId }, secret })).toMatchObject({
+    await transact(testApp.app.pool, (ctx) => putOut(ctx, testApp.app.services, roomId, caller.accountId))
+    expect(await testApp.stranger.refusal(rooms.getInvitation, { params: { invitationId }, secret })).toMatchObject({
       code: 'INVITATION_OVER',
     })
   })
 
   test('nobody keeps a room busy without end, and a consent can be withdrawn all the same', async () => {
     const { host } = await ringBranch()
-    const guest = await enterByLink(home.stranger, (await invite(host)).url, '来宾')
+    const guest = await enterByLink(testApp.stranger, (await invite(host)).url, '来宾')
     await host.do(rooms.putRecording, { body: { on: true } })
     const yes = { body: { consents: true } }
     await guest.do(rooms.putConsent, yes)
@@ -276,7 +276,7 @@ describe('in a room', () => {
     await later(sql`
       insert into platform.attempt (kind, key, window_start, count)
       select kind, key, window_start + n * interval '1 minute', 1000 from platform.attempt, generate_series(0, 1) n
-      where key = ${home.house.services.secrets.passing('seat', guest.seatId)} group by 1, 2, 3
+      where key = ${testApp.app.services.secrets.passing('seat', guest.seatId)} group by 1, 2, 3
       on conflict (kind, key, window_start) do update set count = 1000`)
     await guest.do(rooms.putConsent, { body: { consents: false } })
     for (const [operation, given] of [
@@ -345,11 +345,11 @@ describe('a recording', () => {
   test('is kept once, never without consent, played on record by those entitled, and gone within a year', async () => {
     const { roomId, host, called } = await answered()
     await host.do(rooms.putRecording, { body: { on: true } })
-    const path = join(home.dataDir, 'part.webm')
+    const path = join(testApp.dataDir, 'part.webm')
     await writeFile(path, 'a part')
     const part = { type: 'recorded', room: roomId, startedAt: new Date(), seconds: 3, path, bytes: 6, mediaType: 'video/webm' } as const
     const fileId = randomUUID()
-    const quiet = { ...home.house.services, log: home.house.log.child({}, { level: 'silent' }) }
+    const quiet = { ...testApp.app.services, log: testApp.app.log.child({}, { level: 'silent' }) }
     for (const [person, id] of [
       [host.seatId, fileId],
       [host.seatId, fileId],
@@ -383,8 +383,8 @@ test('a call that everybody has left ends by itself, and one with somebody in it
 })
 
 test('a hybrid gathering: those expected find it on 今天, spans propose who was there, the recorder decides', async () => {
-  const [memberId = ''] = await home.addMembers('甲村党支部', 2)
-  const member = await home.signIn('MEMBER', '甲村党支部', { memberId })
+  const [memberId = ''] = await testApp.addMembers('甲村党支部', 2)
+  const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId })
   const params = { organisationId: branch(), gatheringId: randomUUID() }
   const at = new Date().toISOString()
   const plan = { title: '主题党日', segments: [{ id: randomUUID(), kind: 'THEME_DAY' as const }], plannedStart: at }
@@ -394,7 +394,7 @@ test('a hybrid gathering: those expected find it on 今天, spans propose who wa
   await recorder.call(meetings.notifyGathering, { params })
   await recorder.call(meetings.startGathering, { params, body: { at } })
   expect(await tasksOf(member, 'meetings.video')).toHaveLength(1)
-  const above = await home.signIn('ORG_DEPARTMENT', '甲县委')
+  const above = await testApp.signIn('ORG_DEPARTMENT', '甲县委')
   expect(await above.refusal(openVideo, { params, body: {} })).toMatchObject({ code: 'NOT_ON_ROSTER' })
   const { roomId } = await member.call(openVideo, { params, body: {} })
   expect(await above.refusal(rooms.enterRoom, { params: { roomId }, body: { watches: true } })).toMatchObject({ status: 404 })

@@ -1,13 +1,13 @@
 import type { Operation, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/core/rooms'
 import {
-  attempt,
+  rateLimit,
   type Call,
   type Context,
   DomainError,
   done,
   handle,
-  type Handled,
+  type RouteHandler,
   handleInSteps,
   handleStream,
   type Services,
@@ -29,7 +29,7 @@ type Act<O> = (ctx: Context, room: Room, seat: Seat, call: Call<O>) => Promise<R
 /** Of one seat in a minute: everybody reads the room again after each change, and each grant is a span. */
 const most = { change: 60, grant: 30 }
 
-export function routes(services: Services): Handled[] {
+export function routes(services: Services): RouteHandler[] {
   const { secrets } = services
   const listen = bells(services)
 
@@ -38,7 +38,7 @@ export function routes(services: Services): Handled[] {
     const inOpenRoom: Work<T> = async (ctx, room, seat) => {
       mustBeOpen(room)
       if (seat.removed) throw removed()
-      if (what === 'change' || what === 'grant') await attempt(ctx, `room-${what}`, secrets.passing('seat', seat.id), most[what], 60)
+      if (what === 'change' || what === 'grant') await rateLimit(ctx, `room-${what}`, secrets.passing('seat', seat.id), most[what], 60)
       if (what === 'change') tellRoom(ctx, services, room)
       return work(ctx, room, seat)
     }

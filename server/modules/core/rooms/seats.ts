@@ -2,7 +2,7 @@
 import { timingSafeEqual } from 'node:crypto'
 import type { z } from 'zod'
 import type { RoomPart, Seat as Given } from '#contract/core/rooms'
-import { cannot, type Context, DomainError, hashOf, idOf, insert, isId, type Secrets, sql } from '#platform'
+import { domainError, type Context, DomainError, hashOf, idOf, insert, isId, type Secrets, sql } from '#platform'
 import { answer } from './rings.ts'
 import { inRoom, keyOf, mustBeOpen, of, type Room, roomKinds } from './room.ts'
 
@@ -77,10 +77,10 @@ export function atSeat<T>(
 }
 
 export const removed = (): DomainError =>
-  cannot('REMOVED', '主持人已请您离开。要再进来，请联系主持人。', 'The host has removed you. To come in again, ask the host.')
+  domainError('REMOVED', '主持人已请您离开。要再进来，请联系主持人。', 'The host has removed you. To come in again, ask the host.')
 
 export function mustHost({ part }: Seat): void {
-  if (part !== 'HOST') throw cannot('NOT_HOST', '这件事只有主持人能做。', 'Only a host can do that.')
+  if (part !== 'HOST') throw domainError('NOT_HOST', '这件事只有主持人能做。', 'Only a host can do that.')
 }
 
 /** Seats the signed-in person as the record of the room says. The room is held, or a second seat could slip past a removal. */

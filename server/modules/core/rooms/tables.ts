@@ -1,9 +1,9 @@
 import { pictureUses, ringStates, roomParts } from '#contract/core/rooms'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
 const byCounty = { placement: 'distributed', by: 'county' } as const
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   { table: 'rooms.room', ...byCounty, open: 'a title and a place; found before it is known who may enter' },
   { table: 'rooms.seat', ...byCounty, values: { part: roomParts } },
   { table: 'rooms.span', ...byCounty },

@@ -8,31 +8,31 @@ import { me } from '#contract/portal/identity'
 import { listGatherings } from '#contract/party-life/meetings'
 import { getOrganisation } from '#contract/directory/organisations'
 import { findPlaces, grantPost, listPosts } from '#contract/portal/posts'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { agencies } from '#modules/directory/agencies'
 import { areas } from '#modules/directory/areas'
 import { dayOf } from '#rules'
 import { agencyId } from './seed.ts'
 
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
-let place: OpenTestHouse
+let testApp: TestApp
 let head: Person
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await place.inside(async (ctx) => {
-    await areas.seed?.(ctx, place.house.services)
-    await agencies.seed?.(ctx, place.house.services)
-    await agencies.seed?.(ctx, place.house.services)
+  testApp = await createTestApp()
+  await testApp.inside(async (ctx) => {
+    await areas.seed?.(ctx, testApp.app.services)
+    await agencies.seed?.(ctx, testApp.app.services)
+    await agencies.seed?.(ctx, testApp.app.services)
   })
-  const node = await place.inside((ctx) => place.house.services.hierarchy.find(ctx, agencyId(county)))
+  const node = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, agencyId(county)))
   if (node === undefined) throw new Error('no government in the county')
-  head = await place.signIn('AGENCY_HEAD', node)
+  head = await testApp.signIn('AGENCY_HEAD', node)
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const answering = async (area: string, matter?: 'DISABILITY') =>
-  (await place.stranger.call(listAnswering, { query: { area, matter } })).items.map(({ name }) => name)
+  (await testApp.stranger.call(listAnswering, { query: { area, matter } })).items.map(({ name }) => name)
 
 test('each place has who answers for a matter, the nearest first', async () => {
   expect(await answering(village, 'DISABILITY')).toEqual([
@@ -59,8 +59,8 @@ test('the head says who answers for what', async () => {
 })
 
 test('posts are given at agencies as at organisations, and only those that exist there', async () => {
-  const security = await place.signIn('SECURITY_ADMIN', '省委')
-  const second = await place.signIn('SECURITY_ADMIN', '省委')
+  const security = await testApp.signIn('SECURITY_ADMIN', '省委')
+  const second = await testApp.signIn('SECURITY_ADMIN', '省委')
   const [found] = (await security.call(findPlaces, { query: { q: '金水河镇便民' } })).items
   expect(found).toMatchObject({ id: agencyId(town), name: '金水河镇便民服务中心' })
   const params = { organisationId: agencyId(town), postId: randomUUID() }
@@ -68,7 +68,7 @@ test('posts are given at agencies as at organisations, and only those that exist
   expect(await security.refusal(grantPost, { params, body: { ...body, role: 'BRANCH_SECRETARY' } })).toMatchObject({
     fields: [{ path: 'body.role' }],
   })
-  const atBranch = { params: { ...params, organisationId: place.node('甲镇党委').id }, body }
+  const atBranch = { params: { ...params, organisationId: testApp.node('甲镇党委').id }, body }
   expect(await security.refusal(grantPost, atBranch)).toMatchObject({ fields: [{ path: 'body.role' }] })
   expect(await security.refusal(grantPost, { params, body })).toMatchObject({ code: 'AGREEMENT_NEEDED' })
   const [wish] = (await second.call(listAgreements)).others
@@ -81,7 +81,7 @@ test('posts are given at agencies as at organisations, and only those that exist
 
 // Was: whoever stands at the top of the party's tree reached agencies too, where nothing of an organisation is on record.
 test('the party and the government reach into their own tree only', async () => {
-  const province = await place.signIn('ORG_DEPARTMENT', '省委')
+  const province = await testApp.signIn('ORG_DEPARTMENT', '省委')
   const answers = await Promise.all(
     [getOrganisation, listGatherings, listDuties].map((operation) =>
       province.ask(operation, { params: { organisationId: agencyId(county) } }),

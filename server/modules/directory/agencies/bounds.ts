@@ -1,6 +1,6 @@
 /** The rectangle around the served area. No boundary data is shipped, because a published map needs an approval number 审图号. */
 import type { Bounds } from '#contract/directory/directory'
-import { type Context, type Node, sql, wrong } from '#platform'
+import { type Context, type Node, sql, validationError } from '#platform'
 import { getServedArea } from './servedArea.ts'
 
 type Box = readonly [west: number, east: number, south: number, north: number]
@@ -51,13 +51,15 @@ export async function getBounds(ctx: Context, areaCode: string): Promise<Bounds>
 
 /** @param top the top organisation @throws DomainError INVALID for an empty rectangle */
 export async function putBounds(ctx: Context, top: Node, { west, east, south, north }: Bounds): Promise<void> {
-  if (east <= west) throw wrong('INVALID', 'body.east', '东界经度须大于西界经度。', 'The eastern longitude must be above the western.')
-  if (north <= south) throw wrong('INVALID', 'body.north', '北界纬度须大于南界纬度。', 'The northern latitude must be above the southern.')
+  if (east <= west)
+    throw validationError('INVALID', 'body.east', '东界经度须大于西界经度。', 'The eastern longitude must be above the western.')
+  if (north <= south)
+    throw validationError('INVALID', 'body.north', '北界纬度须大于南界纬度。', 'The northern latitude must be above the southern.')
   const { code } = await getServedArea(ctx)
   const [minWest, maxEast, minSouth, maxNorth] = provinces[code.slice(0, 2)] ?? china
   const outside = east < minWest || west > maxEast ? 'west' : north < minSouth || south > maxNorth ? 'south' : undefined
   if (outside !== undefined)
-    throw wrong(
+    throw validationError(
       'INVALID',
       `body.${outside}`,
       '该范围不在本省境内，请核对经纬度。',

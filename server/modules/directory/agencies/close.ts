@@ -1,7 +1,19 @@
 /** Closing an agency. Matters and posts change at once; cases, bookings and registers follow the event in their own modules. */
 import * as contract from '#contract/directory/agencies'
 import type { BodyOf } from '#contract/operation'
-import { cannot, type Context, DomainError, endPostsAt, inTurn, mustAgree, type Node, type Services, sql, tell, wrong } from '#platform'
+import {
+  domainError,
+  type Context,
+  DomainError,
+  endPostsAt,
+  advisoryLock,
+  requireApproval,
+  type Node,
+  type Services,
+  sql,
+  notifyAll,
+  validationError,
+} from '#platform'
 import { dayOf } from '#rules'
 import { agencyId } from './seed.ts'
 
@@ -12,22 +24,22 @@ const confidedIn = ({ county }: Node) => agencyId(`${county}000000`, 'DISCIPLINE
 
 /** @throws DomainError ASK_SUPERIOR, KIND_NOT_APPLICABLE */
 async function refuseClosing(ctx: Context, node: Node): Promise<void> {
-  if (ctx.post.node.id === node.id) throw cannot('ASK_SUPERIOR', '撤销本机构，请由上级机构办理。', 'The agency above closes this one.')
+  if (ctx.post.node.id === node.id) throw domainError('ASK_SUPERIOR', '撤销本机构，请由上级机构办理。', 'The agency above closes this one.')
   if (node.id === confidedIn(node))
-    throw cannot(
+    throw domainError(
       'KIND_NOT_APPLICABLE',
       '纪委监委信访室的办件不能交给别的机构，不能撤销。',
       'No other office may have its cases, so it stays.',
     )
   if ((await ctx.find(sql`select from agencies.agency where parent_id = ${node.id} and closed_on is null limit 1`)) !== undefined)
-    throw cannot('KIND_NOT_APPLICABLE', '它下面还有机构，请先撤销下面的。', 'There are agencies below it; close those first.')
+    throw domainError('KIND_NOT_APPLICABLE', '它下面还有机构，请先撤销下面的。', 'There are agencies below it; close those first.')
 }
 
 /** @throws DomainError ASK_SUPERIOR, KIND_NOT_APPLICABLE, INVALID, ENDED, AGREEMENT_NEEDED */
 export async function closeAgency(ctx: Context, services: Services, node: Node, input: Input): Promise<void> {
   const { id, parentId, kind, name } = node
   // Two that name each other at one moment: the second finds its successor closed.
-  await inTurn(ctx, 'closing agencies')
+  await advisoryLock(ctx, 'closing agencies')
   const { successorId } = await ctx.get(sql<{ successorId: string | null }>`select successor_id from agencies.agency where id = ${id}`)
   if (successorId === input.successorId) return
   if (successorId !== null) throw new DomainError('ENDED')
@@ -37,13 +49,13 @@ export async function closeAgency(ctx: Context, services: Services, node: Node, 
     where id = ${input.successorId} and id not in (${id}, ${confidedIn(node)}) and closed_on is null
       and (id = ${parentId} or (parent_id = ${parentId} and kind = ${kind}))`)
   if (next === undefined)
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.successorId',
       '请选它的上级，或同一上级下的同类机构。',
       'Choose the agency above it, or one of its kind below that.',
     )
-  await mustAgree(ctx, services, {
+  await requireApproval(ctx, services, {
     operation: contract.closeAgency,
     needs: 'change:agency',
     node,
@@ -56,7 +68,7 @@ export async function closeAgency(ctx: Context, services: Services, node: Node, 
   await ctx.query(sql`
     update agencies.agency set successor_id = ${next.id}, closed_on = coalesce(closed_on, ${dayOf(ctx.now)}) where id = ${id} or successor_id = ${id}`)
   await ctx.query(sql`update agencies.charge set agency_id = ${next.id} where agency_id = ${id}`)
-  await tell(ctx, await endPostsAt(ctx, id), {
+  await notifyAll(ctx, await endPostsAt(ctx, id), {
     kind: 'agencies.closed',
     title: { zh: `${name}已经撤销`, en: `${name} has been closed` },
     body: {

@@ -8,48 +8,48 @@ import { me } from '#contract/portal/identity'
 import { listNotifications } from '#contract/portal/notifications'
 import { listGivenCases, putPartner } from '#contract/public-services/partners'
 import { listRound } from '#contract/public-services/services'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setClock, sql } from '#platform'
 import { somebody } from '../../../test/counterHistory.ts'
 import { chosen, type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
-import { doAdded } from '../../../test/passTime.ts'
+import { runQueuedJobs } from '../../../test/passTime.ts'
 import { agencyId } from './seed.ts'
 
 const [county, town, kept, merged] = ['532530000000', '532530102000', '532530102201', '532530102202']
 const allowance = 'service.old-age-allowance'
-let place: OpenTestHouse
+let testApp: TestApp
 let at: Record<'old' | 'next' | 'window' | 'chief' | 'mayor' | 'deputy', Desk>
 
 beforeAll(async () => {
   // A Monday, with no holiday in the weeks after it.
   setClock('2026-03-02T10:00:00+08:00')
-  place = await openTestHouse()
-  await fillOffices(place)
+  testApp = await createTestApp()
+  await fillOffices(testApp)
   at = {
-    old: await deskAt(place, '旧站员', merged),
-    next: await deskAt(place, '新站员', kept),
-    window: await deskAt(place, '罗窗口', town),
-    chief: await deskAt(place, '镇主任', town, undefined, 'AGENCY_HEAD'),
-    mayor: await deskAt(place, '县长', county, undefined, 'AGENCY_HEAD'),
-    deputy: await deskAt(place, '副县长', county, undefined, 'AGENCY_HEAD'),
+    old: await deskAt(testApp, '旧站员', merged),
+    next: await deskAt(testApp, '新站员', kept),
+    window: await deskAt(testApp, '罗窗口', town),
+    chief: await deskAt(testApp, '镇主任', town, undefined, 'AGENCY_HEAD'),
+    mayor: await deskAt(testApp, '县长', county, undefined, 'AGENCY_HEAD'),
+    deputy: await deskAt(testApp, '副县长', county, undefined, 'AGENCY_HEAD'),
   }
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const closing = (id: string, successorId: string) => ({ params: { agencyId: id }, body: { successorId, source: '金政发〔2026〕3号' } })
 const told = async (who: Person) => (await who.call(listNotifications, { query: {} })).items.map(({ title }) => title.zh).join()
 const forAllowance = (more = {}) => ({ applicant: somebody(), account: '6230000000001234', delivery: 'ELECTRONIC', ...more })
 const answering = async (area: string, matter?: 'CIVIL_AFFAIRS') =>
-  (await place.stranger.call(listAnswering, { query: { area, matter } })).items.map(({ id }) => id)
+  (await testApp.stranger.call(listAnswering, { query: { area, matter } })).items.map(({ id }) => id)
 
 async function close(by: Desk, id: string, successorId: string): Promise<void> {
   expect((await by.person.refusal(closeAgency, closing(id, successorId))).code).toBe('AGREEMENT_NEEDED')
-  await place.catchUp()
+  await testApp.catchUp()
   const [asked] = (await at.deputy.person.call(listAgreements)).others
   await at.deputy.person.call(decideAgreement, { params: { agreementId: asked?.id ?? '' }, body: { agreed: true } })
-  await place.catchUp()
-  await doAdded(place.house, 'stations.callOff')
-  await place.catchUp()
+  await testApp.catchUp()
+  await runQueuedJobs(testApp.app, 'stations.callOff')
+  await testApp.catchUp()
 }
 
 test('nobody closes their own agency, one with others below it or the discipline office, nor hands one to a stranger', async () => {
@@ -76,8 +76,8 @@ test('the station of the other village goes on with mandates and cases; bookings
   const [running, over] = [await old.open(allowance, answers, merged), await old.open(allowance, forAllowance(), merged)]
   await at.window.take(running, 'return', { what: '银行卡照片' })
   await old.take(over, 'withdraw')
-  const resident = await place.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
-  const booking = { station: await chosen(place, old.organisationId), who: '李阿香', first: false, day: '2026-03-04', half: 'MORNING' }
+  const resident = await testApp.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
+  const booking = { station: await chosen(testApp, old.organisationId), who: '李阿香', first: false, day: '2026-03-04', half: 'MORNING' }
   const book = () => ({
     params: { caseId: randomUUID() },
     body: { procedure: 'appointment', version: 1, areaCode: merged, answers: booking, secret: 'K7P29QXM4T' },
@@ -88,11 +88,11 @@ test('the station of the other village goes on with mandates and cases; bookings
   await at.chief.person.call(closeAgency, closing(old.organisationId, next.organisationId))
   expect((await at.chief.person.refusal(closeAgency, closing(old.organisationId, agencyId(town)))).code).toBe('ENDED')
   const audited = sql`select actor_name from platform.audit where operation = 'agencies.agency.closed' and subject_id = ${old.organisationId}`
-  expect(await place.inside((ctx) => ctx.query(audited))).toEqual([{ actorName: '镇主任' }])
+  expect(await testApp.inside((ctx) => ctx.query(audited))).toEqual([{ actorName: '镇主任' }])
 
   const params = { organisationId: next.organisationId }
   expect((await answering(merged)).slice(0, 2)).toEqual([next.organisationId, agencyId(town)])
-  expect(await place.stranger.call(getAgency, { params: { agencyId: next.organisationId } })).toMatchObject({
+  expect(await testApp.stranger.call(getAgency, { params: { agencyId: next.organisationId } })).toMatchObject({
     matters: ['ANY'],
     alsoFor: [{ code: merged }],
   })
@@ -119,8 +119,8 @@ test('the station of the other village goes on with mandates and cases; bookings
 })
 
 test('a department’s matters and what waits there go to its successor, and its key opens nothing', async () => {
-  const civil = await deskAt(place, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
-  const labour = await deskAt(place, '周人社', county, 'LABOUR')
+  const civil = await deskAt(testApp, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
+  const labour = await deskAt(testApp, '周人社', county, 'LABOUR')
   const params = { agencyId: civil.organisationId, partnerId: randomUUID() }
   const { keys } = await civil.person.call(putPartner, { params, body: { name: '业务系统', kind: 'DEPARTMENT', webhook: '' } })
   const id = await at.window.open(allowance, forAllowance(), kept)
@@ -129,7 +129,7 @@ test('a department’s matters and what waits there go to its successor, and its
   expect(await answering(county, 'CIVIL_AFFAIRS')).toContain(labour.organisationId)
   expect(await labour.waiting()).toEqual(['高龄津贴：已受理，审查中'])
   await labour.take(id, 'examine', { fits: true })
-  expect((await place.stranger.refusal(listGivenCases, { secret: keys?.key ?? '' })).code).toBe('KEY_REFUSED')
+  expect((await testApp.stranger.refusal(listGivenCases, { secret: keys?.key ?? '' })).code).toBe('KEY_REFUSED')
   const back = { params: { agencyId: agencyId(county), matter: 'CIVIL_AFFAIRS' as const }, body: { answeredBy: civil.organisationId } }
   expect((await at.mayor.person.refusal(putCharge, back)).fields[0]?.path).toBe('body.answeredBy')
 })

@@ -1,6 +1,6 @@
 /** Townships and villages that were founded or renamed after the shipped division (2023) was published. */
 import { saveArea } from '#modules/directory/areas'
-import { type Context, type Node, type Services, sql, wrong } from '#platform'
+import { type Context, type Node, type Services, sql, validationError } from '#platform'
 import { lockAgencies } from './save.ts'
 import { agencyId, createAgencies } from './seed.ts'
 import { assertServed, getServedArea } from './servedArea.ts'
@@ -12,7 +12,7 @@ import { syncRegister } from './syncRegister.ts'
  */
 export async function putArea(ctx: Context, services: Services, top: Node, input: Parameters<typeof saveArea>[1]): Promise<void> {
   if (input.areaCode.endsWith('000000'))
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.areaCode',
       '请填写乡镇（街道）或村（社区）的12位区划代码。',

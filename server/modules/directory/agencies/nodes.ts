@@ -1,7 +1,7 @@
 /** Agencies as places in the hierarchy: posts are held there as at organisations. */
 import { isAgency } from '#contract/roles'
 import { findNodes, nameOf, superiorPaths } from '#modules/directory/organisations'
-import { type Context, few, type Node, type RawBuilder, Scope, sql } from '#platform'
+import { type Context, opaqueArray, type Node, type RawBuilder, Scope, sql } from '#platform'
 
 /** Party organisations and government agencies: wherever posts are held. Ids that do not exist are left out. */
 export async function findPlaces(ctx: Context, ids: readonly string[]): Promise<Node[]> {
@@ -15,7 +15,7 @@ export async function findPlaces(ctx: Context, ids: readonly string[]): Promise<
 /** Who stands above an agency and is not closed, the nearest first; undefined for a party organisation, whose superiors are its own kind. */
 export async function agenciesAbove(ctx: Context, path: string): Promise<Pick<Node, 'id' | 'name' | 'path'>[] | undefined> {
   const rows = await ctx.query(sql<Pick<Node, 'id' | 'name' | 'path'>>`
-    select id, name, path from agencies.agency where path = any(${few([...superiorPaths(path), path], 'text')})
+    select id, name, path from agencies.agency where path = any(${opaqueArray([...superiorPaths(path), path], 'text')})
       and (closed_on is null or path = ${path}) order by length(path) desc`)
   return rows[0]?.path === path ? rows.slice(1) : undefined
 }

@@ -1,7 +1,7 @@
 import * as contract from '#contract/directory/agencies'
 import * as directory from '#contract/directory/directory'
 import { assertTopOrganisation } from '#modules/directory/organisations'
-import { type Context, DomainError, done, handle, type Handled, type Node, type Services, sql, wrong } from '#platform'
+import { type Context, DomainError, done, handle, type RouteHandler, type Node, type Services, sql, validationError } from '#platform'
 import { getBounds, putBounds } from './bounds.ts'
 import { closeAgency } from './close.ts'
 import { putArea } from './editAreas.ts'
@@ -20,13 +20,13 @@ async function charge(ctx: Context, node: Node, matter: string, answeredBy: stri
   const there = await ctx.find(
     sql`select id from agencies.agency where id = ${answeredBy} and area_code = ${here.areaCode} and closed_on is null`,
   )
-  if (there === undefined) throw wrong('INVALID', 'body.answeredBy', '请选本地的部门。', 'Choose an agency of this place.')
+  if (there === undefined) throw validationError('INVALID', 'body.answeredBy', '请选本地的部门。', 'Choose an agency of this place.')
   await assignMatter(ctx, here.areaCode, matter, answeredBy)
   ctx.happened('agencies.agency.charged', node, node.id)
   return get(ctx, node.id)
 }
 
-export const routes = (services: Services): Handled[] => [
+export const routes = (services: Services): RouteHandler[] => [
   handle(contract.listAnswering, async (ctx, { query }) => ({ items: await listAnswering(ctx, query.area, query.matter) })),
   handle(contract.getAgency, (ctx, { params }) => get(ctx, params.agencyId)),
   handle(contract.putCharge, (ctx, { node, params, body }) => charge(ctx, node, params.matter, body.answeredBy)),

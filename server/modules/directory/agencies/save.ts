@@ -7,14 +7,14 @@ import type { agencyKinds } from '#contract/roles'
 import {
   type Context,
   DomainError,
-  inTurn,
+  advisoryLock,
   type Node,
   type RawBuilder,
-  type Sentence,
-  sentAgain,
+  type LocalizedText,
+  checkIdempotency,
   type Services,
   sql,
-  wrong,
+  validationError,
 } from '#platform'
 import { agencyId } from './seed.ts'
 import { assertServed, findServedArea } from './servedArea.ts'
@@ -45,10 +45,10 @@ export const listAgencyRecords = (ctx: Context, which: RawBuilder<unknown>): Pro
     from agencies.agency g where ${which} order by g.path`)
 
 /** Serialises changes of agencies with each other and with closings, until the transaction ends. */
-export const lockAgencies = (ctx: Context) => inTurn(ctx, 'closing agencies')
+export const lockAgencies = (ctx: Context) => advisoryLock(ctx, 'closing agencies')
 
 /** Why an agency cannot have these matters; undefined when it can. @param before empty for a new agency */
-export function findMattersProblem(before: readonly string[], after: readonly string[]): Sentence | undefined {
+export function findMattersProblem(before: readonly string[], after: readonly string[]): LocalizedText | undefined {
   if (before.includes('DISCIPLINE') ? !isDeepStrictEqual(before, after) : after.includes('DISCIPLINE'))
     return {
       zh: '纪检监察机关的职责不能调整，也不能交给其他机构。',
@@ -115,21 +115,31 @@ export async function putAgency(
   const ownMatters = [...new Set(input.matters ?? before?.matters)].toSorted()
   const details = { name: input.name, address: text('address'), phone: text('phone'), hours: text('hours'), matters: ownMatters }
   if (before !== undefined && before.areaCode !== areaCode)
-    throw wrong('INVALID', 'body.areaCode', '机构的所在地区不能修改。', 'The area of an agency cannot be changed.')
-  if (sentAgain(before, {}, details, version) !== undefined) return
+    throw validationError('INVALID', 'body.areaCode', '机构的所在地区不能修改。', 'The area of an agency cannot be changed.')
+  if (checkIdempotency(before, {}, details, version) !== undefined) return
   if (before?.isClosed === true) throw new DomainError('ENDED')
   if (before === undefined) {
     if ((await ctx.find(sql`select from organisations.organisation where id = ${id}`)) !== undefined) throw new DomainError('ID_TAKEN')
     assertServed(await findServedArea(ctx), areaCode, 'INVALID')
     if (!records.some((agency) => agency.id === agencyId(areaCode)))
-      throw wrong('INVALID', 'body.areaCode', '该地区不存在，或其机构已撤销，请重新选择。', 'This area is unknown or its office is closed.')
+      throw validationError(
+        'INVALID',
+        'body.areaCode',
+        '该地区不存在，或其机构已撤销，请重新选择。',
+        'This area is unknown or its office is closed.',
+      )
   }
   if (records.some((agency) => agency.id !== id && agency.name === details.name))
-    throw wrong('INVALID', 'body.name', '该地区已有同名机构，请修改名称。', 'This area has an agency of that name. Choose another name.')
+    throw validationError(
+      'INVALID',
+      'body.name',
+      '该地区已有同名机构，请修改名称。',
+      'This area has an agency of that name. Choose another name.',
+    )
   if (details.phone !== '' && !/^\d.*\d$/.test(details.phone))
-    throw wrong('INVALID', 'body.phone', '请填写完整的电话，如 0873-5221234。', 'Enter a whole number, such as 0873-5221234.')
+    throw validationError('INVALID', 'body.phone', '请填写完整的电话，如 0873-5221234。', 'Enter a whole number, such as 0873-5221234.')
   const problem = findMattersProblem(before?.matters ?? [], details.matters)
-  if (problem !== undefined) throw wrong('INVALID', 'body.matters', problem.zh, problem.en)
+  if (problem !== undefined) throw validationError('INVALID', 'body.matters', problem.zh, problem.en)
   await writeAgency(ctx, { ...details, id, areaCode }, before)
   await syncRegister(ctx, [id])
   ctx.after(() => services.forget())

@@ -1,7 +1,7 @@
 /** The served area: the top organisation's area and all areas below it. */
 import { prefixOf } from '#modules/directory/areas'
 import type { areaLevels } from '#contract/directory/areas'
-import { type Context, DomainError, sql, wrong } from '#platform'
+import { type Context, DomainError, sql, validationError } from '#platform'
 import { type Office, officesFor } from './read.ts'
 
 export interface ServedArea {
@@ -26,7 +26,7 @@ export async function getServedArea(ctx: Context): Promise<ServedArea> {
 /** @param code the error code that the operation has for a place without an office @throws DomainError at `body.areaCode` */
 export function assertServed(served: ServedArea | undefined, areaCode: string, code: 'INVALID' | 'NO_OFFICE'): void {
   if (served === undefined || areaCode.startsWith(prefixOf(served.code))) return
-  throw wrong(
+  throw validationError(
     code,
     'body.areaCode',
     `所选地区不在本平台的服务范围（${served.name}）内。请重新选择；其他地区的事项请拨打当地12345。`,

@@ -1,6 +1,6 @@
 /** Staffing: an office without staff takes no case, and the next staffed office stands in for it. */
 import { type Permission, permissionsOf } from '#contract/roles'
-import { type Context, type Hands, isOneOf, type RawBuilder, sql } from '#platform'
+import { type Context, type Contributors, isOneOf, type RawBuilder, sql } from '#platform'
 import type { Office } from './read.ts'
 
 /** Whether a materialised path is that of an agency and not of a party organisation. */
@@ -19,7 +19,7 @@ export const staffOf = (agencyId: RawBuilder<unknown>): RawBuilder<unknown> => s
 export const isStaffed = (
   agencyId: RawBuilder<unknown>,
   permission: RawBuilder<unknown> = sql`'take:case'`,
-  excluded?: Hands,
+  excluded?: Contributors,
 ): RawBuilder<boolean> => sql<boolean>`
   exists (select ${staffOf(agencyId)}
     and (staff.role = 'AGENCY_HEAD' or ${permission} = any(${permissionsOf('CASE_OFFICER', true)}::text[]))
@@ -31,7 +31,7 @@ export const isStaffed = (
  * The first staffed one of: the agency itself; then for its area and each area above, the office for the same matter, the office for general
  * matters (`ANY`), the government. A discipline office neither has a stand-in nor is one, because only it may read its complaints.
  */
-export const receiverOf = (agencyId: RawBuilder<unknown>, permission?: RawBuilder<unknown>, excluded?: Hands) => sql<Office>`
+export const receiverOf = (agencyId: RawBuilder<unknown>, permission?: RawBuilder<unknown>, excluded?: Contributors) => sql<Office>`
   select candidate.id, candidate.path, candidate.name
   from agencies.agency origin join areas.area home on home.code = origin.area_code
   cross join lateral (select array(select matter from agencies.charge where agency_id = origin.id) as matters) own
@@ -55,7 +55,7 @@ export async function findStandIn(
   ctx: Context,
   office: Pick<Office, 'id' | 'path'>,
   permission: Permission = 'take:case',
-  excluded?: Hands,
+  excluded?: Contributors,
 ): Promise<Office | undefined> {
   if (!isAgencyPath(office.path)) return undefined
   const [id, needed] = [sql`${office.id}::uuid`, sql`${permission}::text`]

@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { house, type TestHouse } from '#test-app'
+import { createTestDatabase, type TestDatabase } from '#test-app'
 import { type Context, openPool, type Pool, type Services, sql, transact } from '#platform'
 import { areas } from './index.ts'
 import { find, listChildren, search } from './read.ts'
 
-let place: TestHouse
+let place: TestDatabase
 let pool: Pool
 
 beforeAll(async () => {
-  place = await house()
+  place = await createTestDatabase()
   pool = openPool(place.url, 'jobs', 2)
   // The seed asks the platform for nothing.
   await transact(pool, async (ctx) => areas.seed?.(ctx, {} as Services))

@@ -1,8 +1,8 @@
 import * as contract from '#contract/directory/areas'
-import { DomainError, handle, type Handled } from '#platform'
+import { DomainError, handle, type RouteHandler } from '#platform'
 import { find, listChildren, search } from './read.ts'
 
-export const routes = (): Handled[] => [
+export const routes = (): RouteHandler[] => [
   handle(contract.getArea, async (ctx, { params }) => {
     const area = await find(ctx, params.code)
     if (area === undefined) throw new DomainError('NOT_FOUND')

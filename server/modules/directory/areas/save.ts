@@ -1,5 +1,5 @@
 /** Adds or renames a township or village. */
-import { type Context, insert, sql, wrong } from '#platform'
+import { type Context, insert, sql, validationError } from '#platform'
 import { shortName, spell } from './names.ts'
 
 /**
@@ -18,7 +18,7 @@ export async function saveArea(
     select code, short_name, above, parent_code from areas.area where ${parentCode} in (code, parent_code)`)
   const [parent, stored] = [parentCode, code].map((wanted) => near.find((area) => area.code === wanted))
   const short = shortName(name)
-  const invalidCode = (zh: string, en: string) => wrong('INVALID', 'body.areaCode', zh, en)
+  const invalidCode = (zh: string, en: string) => validationError('INVALID', 'body.areaCode', zh, en)
   if (parent === undefined)
     throw invalidCode(
       `没有上级区划 ${parentCode}。请核对代码，或先新增所在乡镇。`,
@@ -32,7 +32,7 @@ export async function saveArea(
       `This is the code of ${stored.shortName}. Check it, or rename that area.`,
     )
   if (near.some((area) => area.parentCode === parentCode && area.code !== code && area.shortName === short))
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.name',
       `${parent.shortName}已有${short}，请核对名称。`,

@@ -1,4 +1,6 @@
 import { areaLevels } from '#contract/directory/areas'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [{ table: 'areas.area', placement: 'reference', values: { level: areaLevels }, open: 'no persons' }]
+export const tables: TableDefinition[] = [
+  { table: 'areas.area', placement: 'reference', values: { level: areaLevels }, open: 'no persons' },
+]

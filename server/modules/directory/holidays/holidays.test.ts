@@ -2,20 +2,20 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listCases } from '#contract/core/cases'
 import { listHolidaySchedules, putHolidaySchedule } from '#contract/directory/holidays'
 import { listMyTasks } from '#contract/portal/tasks'
-import { openTestHouse, type OpenTestHouse } from '#test-app'
+import { createTestApp, type TestApp } from '#test-app'
 import { setClock } from '#platform'
 import { checkCharacter, setEnteredSchedules, worksOn } from '#rules'
 import { deskAt, fillOffices } from '../../../test/offices.ts'
-import { doAdded, doWhole } from '../../../test/passTime.ts'
+import { runQueuedJobs, runJobToEnd } from '../../../test/passTime.ts'
 import { smallTree } from '../../../test/tree.ts'
 
-let app: OpenTestHouse
+let testApp: TestApp
 beforeAll(async () => {
   setClock('2034-10-31T10:00:00+08:00')
   // Without branches, whose duties would have to follow each jump of the clock.
-  app = await openTestHouse(smallTree.filter(({ kind }) => kind !== 'BRANCH'))
+  testApp = await createTestApp(smallTree.filter(({ kind }) => kind !== 'BRANCH'))
 })
-afterAll(() => app.close())
+afterAll(() => testApp.close())
 
 /** Invented, around the statutory holidays of 2035. */
 const schedule = {
@@ -31,10 +31,10 @@ const schedule = {
   ],
   workdays: ['2035-02-04'],
 }
-const at = (name: string, year = '2035') => ({ organisationId: app.node(name).id, year })
+const at = (name: string, year = '2035') => ({ organisationId: testApp.node(name).id, year })
 
 async function holidayTasks(role: 'SECURITY_ADMIN' | 'AUDITOR', organisation: string): Promise<string[]> {
-  const { items } = await (await app.signIn(role, organisation)).call(listMyTasks)
+  const { items } = await (await testApp.signIn(role, organisation)).call(listMyTasks)
   return items.filter(({ kind }) => kind === 'holidays.enter').map(({ title }) => title.zh)
 }
 
@@ -47,7 +47,7 @@ test('top administrators have a task for a missing current year, and from 1 Nove
 })
 
 test('a mistake, a distant year and a lower organisation are refused, and nothing is stored', async () => {
-  const [top, county] = [await app.signIn('ORG_DEPARTMENT', '省委'), await app.signIn('ORG_DEPARTMENT', '甲县委')]
+  const [top, county] = [await testApp.signIn('ORG_DEPARTMENT', '省委'), await testApp.signIn('ORG_DEPARTMENT', '甲县委')]
   expect(await top.refusal(putHolidaySchedule, { params: at('省委'), body: { ...schedule, workdays: ['2035-02-05'] } })).toMatchObject({
     fields: [{ path: 'body.workdays.0' }],
   })
@@ -55,26 +55,26 @@ test('a mistake, a distant year and a lower organisation are refused, and nothin
     fields: [{ path: 'params.year' }],
   })
   expect((await county.refusal(putHolidaySchedule, { params: at('甲县委'), body: schedule })).code).toBe('KIND_NOT_APPLICABLE')
-  expect((await app.stranger.call(listHolidaySchedules)).items).toEqual([])
+  expect((await testApp.stranger.call(listHolidaySchedules)).items).toEqual([])
 })
 
 test('an entered year ends the task and moves the deadline of an open case, also in a worker that has not reloaded', async () => {
   setClock('2034-12-29T10:00:00+08:00')
-  await fillOffices(app)
-  const desk = await deskAt(app, '罗窗口', '532530102000')
+  await fillOffices(testApp)
+  const desk = await deskAt(testApp, '罗窗口', '532530102000')
   const digits = '53000019400102001'
   const applicant = { name: '李老根', identityNumber: `${digits}${checkCharacter(digits)}`, phone: '' }
   await desk.open('service.old-age-allowance', { applicant, account: '6230000000001234', delivery: 'ELECTRONIC' }, '532530102201')
   const due = async () =>
     (await desk.person.call(listCases, { params: { organisationId: desk.organisationId }, query: { view: 'waiting' } })).items[0]?.due
-  await doWhole(app.house, 'cases.watchCalendar')
+  await runJobToEnd(testApp.app, 'cases.watchCalendar')
   // Five working days after Friday 29 December; 1 January is a statutory holiday.
   expect(await due()).toBe('2035-01-08')
 
-  const top = await app.signIn('SYSTEM_ADMIN', '省委')
+  const top = await testApp.signIn('SYSTEM_ADMIN', '省委')
   expect(await top.call(putHolidaySchedule, { params: at('省委'), body: schedule })).toMatchObject({ year: 2035, version: 1 })
   expect(await holidayTasks('SECURITY_ADMIN', '省委')).toEqual(['录入2034年节假日安排'])
-  for (const run of [() => doWhole(app.house, 'cases.watchCalendar'), () => doAdded(app.house, 'cases.reckon')]) {
+  for (const run of [() => runJobToEnd(testApp.app, 'cases.watchCalendar'), () => runQueuedJobs(testApp.app, 'cases.reckon')]) {
     setEnteredSchedules([])
     await run()
   }
@@ -82,24 +82,24 @@ test('an entered year ends the task and moves the deadline of an open case, also
 })
 
 test('the same request again changes nothing, a correction needs the current version, and a new process loads it', async () => {
-  const top = await app.signIn('ORG_DEPARTMENT', '省委')
+  const top = await testApp.signIn('ORG_DEPARTMENT', '省委')
   const params = at('省委')
   expect(await top.call(putHolidaySchedule, { params, body: schedule })).toMatchObject({ version: 1 })
   const corrected = { ...schedule, workdays: ['2035-02-04', '2035-02-17'] }
   expect((await top.refusal(putHolidaySchedule, { params, body: corrected })).code).toBe('STALE_VERSION')
   await top.call(putHolidaySchedule, { params, body: { ...corrected, version: 1 } })
-  expect((await app.stranger.call(listHolidaySchedules)).items).toMatchObject([{ ...corrected, year: 2035, version: 2 }])
+  expect((await testApp.stranger.call(listHolidaySchedules)).items).toMatchObject([{ ...corrected, year: 2035, version: 2 }])
 
   setEnteredSchedules([])
   expect(worksOn('2035-02-17', '532530')).toBe(false)
-  const second = await app.openBeside(app.dataDir)
+  const second = await testApp.openBeside(testApp.dataDir)
   const works = worksOn('2035-02-17', '532530')
   await second.close()
   expect(works).toBe(true)
 })
 
 test('the intranet stores its own schedule', async () => {
-  const intranet = await openTestHouse(undefined, { zone: 'intranet' })
+  const intranet = await createTestApp(undefined, { zone: 'intranet' })
   try {
     setClock('2034-12-29T10:00:00+08:00')
     const top = await intranet.signIn('SECURITY_ADMIN', '省委')

@@ -2,7 +2,19 @@
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type { putHolidaySchedule } from '#contract/directory/holidays'
 import { assertTopOrganisation } from '#modules/directory/organisations'
-import { type Context, DomainError, hashOf, inTurn, type Node, refuseMisfit, save, type Services, sql, transact, wrong } from '#platform'
+import {
+  type Context,
+  DomainError,
+  hashOf,
+  advisoryLock,
+  type Node,
+  assertNoViolation,
+  save,
+  type Services,
+  sql,
+  transact,
+  validationError,
+} from '#platform'
 import { calendarEdition, dayOf, holidayScheduleProblems, setEnteredSchedules } from '#rules'
 
 type Schedule = ReturnsOf<typeof putHolidaySchedule>
@@ -25,15 +37,15 @@ export async function putSchedule(ctx: Context, node: Node, year: number, input:
   assertTopOrganisation(node)
   const thisYear = Number(dayOf(ctx.now).slice(0, 4))
   if (year !== thisYear && year !== thisYear + 1) {
-    throw wrong('INVALID', 'params.year', `请选择${thisYear}年或${thisYear + 1}年。`, `Choose ${thisYear} or ${thisYear + 1}.`)
+    throw validationError('INVALID', 'params.year', `请选择${thisYear}年或${thisYear + 1}年。`, `Choose ${thisYear} or ${thisYear + 1}.`)
   }
-  refuseMisfit(holidayScheduleProblems({ year, ...input })[0])
+  assertNoViolation(holidayScheduleProblems({ year, ...input })[0])
   const content = {
     source: input.source,
     holidays: input.holidays.toSorted((a, b) => a.from.localeCompare(b.from)),
     workdays: input.workdays.toSorted(),
   }
-  await inTurn(ctx, 'holiday schedules')
+  await advisoryLock(ctx, 'holiday schedules')
   const selectYear = sql<Schedule>`${selectSchedules} where year = ${year}`
   const before = await ctx.find(selectYear)
   if (before !== undefined && contentOf(before).equals(contentOf(content))) return before

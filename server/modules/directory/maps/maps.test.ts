@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
 import { getMap, putBase, removeBase } from '#contract/directory/maps'
 import { listEntries, putEntries, putEntry, undoEntries } from '#contract/directory/registers'
 import { agencyId } from '#modules/directory/agencies'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { groundIn, type Spot } from '#procedures'
 import { findGrid } from '#modules/directory/registers'
@@ -13,19 +13,19 @@ import { deskAt, fillOffices } from '../../../test/offices.ts'
 const [county, township, village] = ['532530000000', '532530102000', '532530102201']
 const params = { agencyId: agencyId(county) }
 const approval = '云S(2026)001号'
-let place: OpenTestHouse
+let testApp: TestApp
 let head: Person
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await fillOffices(place)
-  head = (await deskAt(place, '段永平', county, undefined, 'AGENCY_HEAD')).person
+  testApp = await createTestApp()
+  await fillOffices(testApp)
+  head = (await deskAt(testApp, '段永平', county, undefined, 'AGENCY_HEAD')).person
 })
 afterEach(() => void vi.unstubAllGlobals())
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
-const mapOf = (code: string) => place.stranger.call(getMap, { params: { code } })
-const gridAt = async (spot: Spot, within?: string) => (await place.inside((ctx) => findGrid(ctx, spot, within)))?.name
+const mapOf = (code: string) => testApp.stranger.call(getMap, { params: { code } })
+const gridAt = async (spot: Spot, within?: string) => (await testApp.inside((ctx) => findGrid(ctx, spot, within)))?.name
 const grid = (name: string, corners: string, area = village) => ({
   params: { organisationId: agencyId(area), register: 'grids', entryId: randomUUID() },
   body: {
@@ -38,7 +38,7 @@ test('a spot lies in the smallest grid that holds it, to the hand’s breadth, w
   const small = grid('小', triangle)
   await head.call(putEntry, grid('大', '103.14,22.61 103.14,22.63 103.16,22.63 103.16,22.61'))
   await head.call(putEntry, small)
-  expect(await place.inside((ctx) => findGrid(ctx, [103.1501, 22.6201]))).toEqual({
+  expect(await testApp.inside((ctx) => findGrid(ctx, [103.1501, 22.6201]))).toEqual({
     id: small.params.entryId,
     name: '小',
     areaCode: village,
@@ -116,7 +116,7 @@ test('tiles come from 天地图 alone, as small pictures of the province, and th
   ])
     expect((await head.refusal(putBase, from(host))).fields, host).toMatchObject([{ path: 'body.source' }])
   await head.call(putBase, from('t0.tianditu.gov.cn'))
-  const stored = await place.inside((ctx) =>
+  const stored = await testApp.inside((ctx) =>
     ctx.query(sql`select encode(address_sealed, 'escape') from maps.base union all select e::text from platform.event e`),
   )
   expect(JSON.stringify([stored, await mapOf(village)])).not.toContain(key)
@@ -124,7 +124,7 @@ test('tiles come from 天地图 alone, as small pictures of the province, and th
   const png = Buffer.from('89504e470d0a1a0a', 'hex')
   const outside = vi.fn<typeof fetch>().mockRejectedValue(new Error(key)).mockResolvedValueOnce(new Response(png))
   vi.stubGlobal('fetch', outside)
-  const tile = (x: number) => place.house.app.inject(`/api/maps/${county}/tile?layer=names&z=10&y=445&x=${x}`)
+  const tile = (x: number) => testApp.app.http.inject(`/api/maps/${county}/tile?layer=names&z=10&y=445&x=${x}`)
   for (const answer of [await tile(805), await tile(805)]) expect(answer.rawPayload).toEqual(png)
   expect((await tile(1)).statusCode).toBe(404)
   expect(outside.mock.calls).toMatchObject([

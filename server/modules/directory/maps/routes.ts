@@ -1,10 +1,10 @@
 import * as contract from '#contract/directory/maps'
-import { done, handle, type Handled, handleInSteps, type Services } from '#platform'
+import { done, handle, type RouteHandler, handleInSteps, type Services } from '#platform'
 import { getAddress, getMap } from './read.ts'
 import { Tiles } from './tiles.ts'
 import { putBase, removeBase } from './write.ts'
 
-export function routes({ secrets }: Services): Handled[] {
+export function routes({ secrets }: Services): RouteHandler[] {
   const tiles = new Tiles()
   return [
     handle(contract.getMap, (ctx, { params }) => getMap(ctx, params.code)),

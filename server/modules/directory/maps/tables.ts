@@ -1,7 +1,7 @@
 import { baseKinds } from '#contract/directory/maps'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   { table: 'maps.base', placement: 'reference', open: 'no persons', values: { kind: baseKinds }, sealed: [{ column: 'address_sealed' }] },
   { table: 'maps.boundary', placement: 'reference', open: 'no persons' },
 ]

@@ -1,7 +1,7 @@
 /** Tiles of 天地图, fetched by the server: no browser asks another address or sees the key. */
 import { type getTile, province } from '#contract/directory/maps'
 import type { QueryOf } from '#contract/operation'
-import { DomainError, outsideTransactions, wrong } from '#platform'
+import { DomainError, assertNoTransaction, validationError } from '#platform'
 
 type Asked = QueryOf<typeof getTile>
 interface Tile {
@@ -25,7 +25,7 @@ export function addressIn(text: string): string {
   )
     return `https://${url.host}${url.pathname}?tk=${key}`
   const example = 'https://t0.tianditu.gov.cn/vec_w/wmts?tk=…'
-  throw wrong(
+  throw validationError(
     'INVALID',
     'body.source',
     `请填天地图 vec_w 或 img_w 的地址，带上密钥，如 ${example}`,
@@ -71,7 +71,7 @@ export class Tiles {
 
   /** @throws DomainError NOT_FOUND, never with its cause, which may hold the key */
   async get(base: string, asked: Asked): Promise<Tile> {
-    outsideTransactions('a tile of a map')
+    assertNoTransaction('a tile of a map')
     if (!touchesProvince(asked)) throw new DomainError('NOT_FOUND')
     const address = addressOf(base, asked)
     const tile = this.#kept.get(address) ?? (await download(address).catch(() => undefined))

@@ -2,7 +2,7 @@
 import * as contract from '#contract/directory/maps'
 import type { BodyOf } from '#contract/operation'
 import { areaOf } from '#modules/directory/agencies'
-import { cannot, type Context, insert, inTurn, type Node, type Secrets, sql, wrong } from '#platform'
+import { domainError, type Context, insert, advisoryLock, type Node, type Secrets, sql, validationError } from '#platform'
 import { boundariesIn } from '#procedures'
 import { addressIn } from './tiles.ts'
 
@@ -13,7 +13,7 @@ const mostCorners = 50_000
 
 /** @throws DomainError INVALID */
 function readFile(text: string) {
-  const refuse = (zh: string, en: string) => wrong('INVALID', 'body.source', zh, en)
+  const refuse = (zh: string, en: string) => validationError('INVALID', 'body.source', zh, en)
   const boundaries = boundariesIn(text)
   if ('zh' in boundaries) throw refuse(boundaries.zh, boundaries.en)
   const corners = boundaries.flatMap(({ rings }) => rings.flat())
@@ -34,13 +34,13 @@ function readFile(text: string) {
 /** Removes what there is of one kind. @returns the area @throws DomainError KIND_NOT_APPLICABLE */
 async function clear(ctx: Context, node: Node, kind: Base['kind']): Promise<string> {
   if (node.kind !== 'GOVERNMENT')
-    throw cannot(
+    throw domainError(
       'KIND_NOT_APPLICABLE',
       '底图由县级以上政府的负责人管理。',
       'Base maps are kept by the head of a government, from the county up.',
     )
   const areaCode = await areaOf(ctx, node.id)
-  await inTurn(ctx, `map ${areaCode}`)
+  await advisoryLock(ctx, `map ${areaCode}`)
   await ctx.query(sql`delete from maps.base where area_code = ${areaCode} and kind = ${kind}`)
   if (kind === 'BOUNDARIES') await ctx.query(sql`delete from maps.boundary where area_code = ${areaCode}`)
   return areaCode

@@ -1,7 +1,7 @@
 /** 党员变动: what a decision does to the record of a member, and the ledger from which a year's statistics are explained. */
 import type { memberChanges } from '#contract/directory/members'
 import { findNode } from '#modules/directory/organisations'
-import { cannot, type Context, DomainError, type Node, type Services, sql } from '#platform'
+import { domainError, type Context, DomainError, type Node, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { belongs, isHereSince } from './affiliation.ts'
 import { checkDates } from './dates.ts'
@@ -61,7 +61,7 @@ async function lock(ctx: Context, county: string, memberId: string): Promise<OnF
 }
 
 const doesNotFit = ({ name }: OnFile) =>
-  cannot(
+  domainError(
     'KIND_NOT_APPLICABLE',
     `${name}现在的党籍情况不能这样变更，请打开党员信息核对。`,
     `This does not fit what is on record of ${name} now. Open the record and check it.`,
@@ -120,7 +120,7 @@ export async function carryOut(
 async function refuseSecondRecord(ctx: Context, county: string, memberId: string): Promise<void> {
   const old = await ctx.find(sql`select from members.member where county = ${county} and id = ${memberId} and former_sealed is not null`)
   if (old === undefined) return
-  throw cannot(
+  throw domainError(
     'KIND_NOT_APPLICABLE',
     '此人已经重新申请入党。请先终止那次申请，在这份党员信息里重新填上身份证号，再恢复。',
     'They have applied again. Have that application ended and enter the identity number in this record again; then restore it.',
@@ -146,7 +146,7 @@ export async function changeStanding(
   const [can, does] = decisions[kind]
   if (!can(before)) throw doesNotFit(before)
   if (on > dayOf(ctx.now))
-    throw cannot('DATES_DISAGREE', '这一天还没有到，请到那天再办。', 'That day has not come yet. Do this when it has.')
+    throw domainError('DATES_DISAGREE', '这一天还没有到，请到那天再办。', 'That day has not come yet. Do this when it has.')
   await carryOut(ctx, services, [before, { ...before, ...does(on, before) }], decision)
   if (kind === 'MADE_FULL' && approvedOn > on) await noteRest(ctx, county, memberId, on, addDays(approvedOn, -1))
 }

@@ -1,7 +1,7 @@
 /** 更正: what was entered wrongly is put right. It takes a reason, which stays in the ledger, and the superior, who reads what stood there before. */
 import { contacts, memberships, mobilities, putStanding, stages, standingItems } from '#contract/directory/members'
 import type { BodyOf } from '#contract/operation'
-import { type Context, DomainError, type Node, type Sentence, type Services, wrong } from '#platform'
+import { type Context, DomainError, type Node, type LocalizedText, type Services, validationError } from '#platform'
 import { dayOf } from '#rules'
 import { carryOut, gainOf } from './change.ts'
 import { readStanding, type StandingNow } from './currentStatus.ts'
@@ -10,7 +10,7 @@ import { superiorAgrees } from './standing.ts'
 type Item = (typeof standingItems)[number]
 type Said = Pick<BodyOf<typeof putStanding>, Item> & { reason?: string | undefined }
 
-const items: Record<Item, [zh: string, en: string, values?: Readonly<Record<string, Sentence>>]> = {
+const items: Record<Item, [zh: string, en: string, values?: Readonly<Record<string, LocalizedText>>]> = {
   stage: ['人员类别', 'stage', stages.words],
   membership: ['党籍', 'membership', memberships.words],
   joinedOn: ['入党日期', 'joined on'],
@@ -20,9 +20,9 @@ const items: Record<Item, [zh: string, en: string, values?: Readonly<Record<stri
   mobility: ['流动情况', 'mobility', mobilities.words],
 }
 
-function inWords(item: Item, before: StandingNow, after: StandingNow): Sentence {
+function inWords(item: Item, before: StandingNow, after: StandingNow): LocalizedText {
   const [zh, en, values] = items[item]
-  const said = ({ [item]: value }: StandingNow): Sentence => values?.[value ?? ''] ?? { zh: value ?? '空', en: value ?? 'empty' }
+  const said = ({ [item]: value }: StandingNow): LocalizedText => values?.[value ?? ''] ?? { zh: value ?? '空', en: value ?? 'empty' }
   const [was, is] = [said(before), said(after)]
   return { zh: `${zh}由“${was.zh}”改为“${is.zh}”`, en: `${en} from “${was.en}” to “${is.en}”` }
 }
@@ -39,7 +39,7 @@ export async function correct(ctx: Context, services: Services, branch: Node, me
   const [zh, en] = [words.map((one) => one.zh).join('，'), words.map((one) => one.en).join(', ')]
   const { reason = '' } = said
   if (reason === '')
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.reason',
       `${zh}：情况变了的，请点“登记变动”办理；原来录错了的，请写明更正原因。`,

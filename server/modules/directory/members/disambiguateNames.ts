@@ -1,6 +1,6 @@
 /** Two people of one name in one branch: 王伟（第一党小组） and 王伟（第二党小组）. */
 import { namesOf } from '#modules/directory/organisations'
-import { type Context, type Sentence, sql } from '#platform'
+import { type Context, type LocalizedText, sql } from '#platform'
 
 interface Person {
   id: string
@@ -18,7 +18,7 @@ export async function apart(
   county: string,
   people: readonly { memberId: string; name: string }[],
   tellsYears: boolean,
-): Promise<Map<string, Sentence>> {
+): Promise<Map<string, LocalizedText>> {
   const twins = [...Map.groupBy(people, ({ name }) => name).values()].filter(({ length }) => length > 1).flat()
   if (twins.length === 0) return new Map()
   const rows = await ctx.query(sql<Person>`
@@ -29,7 +29,7 @@ export async function apart(
     rows.flatMap(({ groupId }) => groupId ?? []),
   )
   return new Map(
-    rows.flatMap((row): [string, Sentence][] => {
+    rows.flatMap((row): [string, LocalizedText][] => {
       const group = groups.get(row.groupId ?? '')
       const isAlone = rows.filter(({ name, groupId }) => name === row.name && groupId === row.groupId).length === 1
       if (group !== undefined && isAlone) return [[row.id, { zh: group, en: group }]]

@@ -7,21 +7,21 @@ import { getGathering, notifyGathering, putGathering } from '#contract/party-lif
 import { listMembers } from '#contract/directory/members'
 import { listNotifications } from '#contract/portal/notifications'
 import { listChildOrganisations } from '#contract/directory/organisations'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addDays, dayOf } from '#rules'
 
 const branch = '甲村党支部'
-let place: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let people: string[]
 beforeAll(async () => {
-  place = await openTestHouse()
-  people = await place.addMembers(branch, 6)
-  secretary = await place.signIn('BRANCH_SECRETARY', branch)
+  testApp = await createTestApp()
+  people = await testApp.addMembers(branch, 6)
+  secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
-const organisationId = () => place.node(branch).id
+const organisationId = () => testApp.node(branch).id
 const versionOf = async (groupId: string) =>
   (await secretary.call(listGroups, { params: { organisationId: organisationId() } })).items.find(({ id }) => id === groupId)?.version
 const put = async (groupId: string, name: string, memberIds: string[], leaderId: string | null = null, ended = false) => {
@@ -38,8 +38,8 @@ const [first, second, meeting] = [randomUUID(), randomUUID(), randomUUID()]
 test('the secretary founds a group; its leader calls its meeting, and its members are told', async () => {
   const [leaderId = '', memberId = '', other = ''] = people
   const [leader, member] = [
-    await place.signIn('MEMBER', branch, { memberId: leaderId, name: '白世志' }),
-    await place.signIn('MEMBER', branch, { memberId, name: '黄开才' }),
+    await testApp.signIn('MEMBER', branch, { memberId: leaderId, name: '白世志' }),
+    await testApp.signIn('MEMBER', branch, { memberId, name: '黄开才' }),
   ]
   await put(first, '第一党小组', [leaderId, memberId, other], leaderId)
   expect(await put(first, '第一党小组', [leaderId, memberId, other], leaderId)).toMatchObject({
@@ -63,7 +63,7 @@ test('the secretary founds a group; its leader calls its meeting, and its member
 
   // Whoever moves on is expected there no more, and days before today keep their groups.
   await put(second, '第二党小组', [other])
-  await place.catchUp()
+  await testApp.catchUp()
   expect([await inside(first), await inside(second)]).toEqual([expect.arrayContaining([leaderId, memberId]), [other]])
   expect((await secretary.call(getGathering, { params })).roster).toHaveLength(2)
   const asOf = addDays(dayOf(new Date()), -1)
@@ -95,7 +95,7 @@ test('a list that somebody else has changed since is not written over', async ()
 })
 
 test('names are told apart, nobody from elsewhere comes in, and an ended group lets its people and its meetings go', async () => {
-  const [stranger = ''] = await place.addMembers('乙村党支部', 1)
+  const [stranger = ''] = await testApp.addMembers('乙村党支部', 1)
   const refused = async (body: { name: string; memberIds: string[]; leaderId?: string }) =>
     (await secretary.ask(putGroup, { params: { organisationId: organisationId(), groupId: randomUUID() }, body })).body
   expect(await refused({ name: '第一党小组', memberIds: [] })).toMatchObject({ fields: [{ path: 'body.name' }] })
@@ -104,7 +104,7 @@ test('names are told apart, nobody from elsewhere comes in, and an ended group l
     fields: [{ path: 'body.leaderId' }],
   })
   expect(await put(first, '第一党小组', [], null, true)).toMatchObject({ items: [{ id: second }] })
-  await place.catchUp()
+  await testApp.catchUp()
   expect(await inside(first)).toEqual([])
   // Was: a meeting of a group that had ended stayed on the calendar, with nobody expected.
   const { state } = await secretary.call(getGathering, { params: { organisationId: organisationId(), gatheringId: meeting } })

@@ -14,9 +14,9 @@ import {
   type Services,
   sql,
   subjectsAt,
-  tell,
-  wrong,
-  inTurn,
+  notifyAll,
+  validationError,
+  advisoryLock,
 } from '#platform'
 import { dayOf } from '#rules'
 import { belongs } from './affiliation.ts'
@@ -50,7 +50,7 @@ export async function list(ctx: Context, branch: Node): Promise<z.output<typeof 
  * @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, STALE_VERSION, CHANGE_NOT_POSSIBLE
  */
 export async function put(ctx: Context, services: Services, branch: Node, groupId: string, input: BodyOf<typeof putGroup>): Promise<void> {
-  await inTurn(ctx, `groups of ${branch.id}`)
+  await advisoryLock(ctx, `groups of ${branch.id}`)
   const { items, people } = await list(ctx, branch)
   const version = items.find(({ id }) => id === groupId)?.version
   const isSame = !input.ended && version === versionOf(input)
@@ -59,9 +59,14 @@ export async function put(ctx: Context, services: Services, branch: Node, groupI
   const memberIds = input.ended ? [] : input.memberIds
   const leaderId = input.ended ? null : input.leaderId
   if (memberIds.some((id) => !people.some((person) => person.id === id)))
-    throw wrong('INVALID', 'body.memberIds', '名单里有人不在本支部，请重新选择', 'somebody on the list does not belong to this branch')
+    throw validationError(
+      'INVALID',
+      'body.memberIds',
+      '名单里有人不在本支部，请重新选择',
+      'somebody on the list does not belong to this branch',
+    )
   if (leaderId !== null && !memberIds.includes(leaderId))
-    throw wrong('INVALID', 'body.leaderId', '组长从本小组的党员中选择', 'the leader is one of the members of the group')
+    throw validationError('INVALID', 'body.leaderId', '组长从本小组的党员中选择', 'the leader is one of the members of the group')
   if (!input.ended) await nameGroup(ctx, branch, groupId, input.name)
   const group = await findNode(ctx, groupId)
   if (group?.kind !== 'GROUP' || group.parentId !== branch.id) throw new DomainError('NOT_FOUND')
@@ -104,7 +109,7 @@ async function giveToLeader(ctx: Context, services: Services, group: Node, leade
   if ((await services.identity.posts(ctx, accountId)).some((post) => apartFromOffices.includes(post.role))) return
   const postId = await services.identity.putPost(ctx, { accountId, role, nodeId: group.id })
   if (accountId === ctx.account.id) return
-  await tell(ctx, [accountId], {
+  await notifyAll(ctx, [accountId], {
     kind: 'members.group',
     title: { zh: `您担任${group.name}的${roles[role].zh}`, en: `You lead ${group.name} now` },
     body: {
@@ -120,7 +125,7 @@ async function giveToLeader(ctx: Context, services: Services, group: Node, leade
 /** Whoever comes to a group hears which, and who leads it. */
 async function tellNewcomers(ctx: Context, group: Node, memberIds: readonly string[], leader: string | undefined): Promise<void> {
   const accounts = [...(await accountsOf(ctx, memberIds)).values()].filter((id) => id !== ctx.account.id)
-  await tell(ctx, accounts, {
+  await notifyAll(ctx, accounts, {
     kind: 'members.group',
     title: { zh: `您编入${group.name}`, en: `You are in ${group.name} now` },
     body:

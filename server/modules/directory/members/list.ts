@@ -1,7 +1,7 @@
 /** Members of an organisation and those below it, today or on a day. */
 import type { QueryOf } from '#contract/operation'
 import type { listMembers } from '#contract/directory/members'
-import { type Context, isDay, isId, type Node, pageBy, type RawBuilder, Scope, sql, wrongCursor } from '#platform'
+import { type Context, isDay, isId, type Node, pageBy, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
 import { presentRow, rowColumns, type StoredRow } from './rows.ts'
 import { isCounted } from './tallies.ts'
 
@@ -12,7 +12,7 @@ function decode(cursor: string, sort: Query['sort']): [key: string, id: string] 
   const [key, id] = Buffer.from(cursor, 'base64url').toString().split('~')
   const isKey = sort === 'name' ? key !== undefined && !key.includes('\0') : isDay(key)
   if (key !== undefined && isKey && isId(id)) return [key, id]
-  throw wrongCursor()
+  throw invalidCursor()
 }
 
 /**

@@ -5,22 +5,22 @@ import type { BodyIn } from '#contract/operation'
 import { listWhoLooked } from '#contract/portal/identity'
 import { findMember, getMember, getMyMember, listMembers, putMember, revealIdentity, revealPhone } from '#contract/directory/members'
 import { getOrganisation, putChange } from '#contract/directory/organisations'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { openPool, sql, transact } from '#platform'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { addDays, addMonths, checkCharacter, dayOf } from '#rules'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let elsewhere: Person
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
-  elsewhere = await place.signIn('BRANCH_SECRETARY', '丙村党支部', { name: '赵书记' })
+  testApp = await createTestApp()
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
+  elsewhere = await testApp.signIn('BRANCH_SECRETARY', '丙村党支部', { name: '赵书记' })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 let numbers = 0
 /** Born in 1900 in no county: nobody's number. */
@@ -50,15 +50,17 @@ const someone = (more: Partial<BodyIn<typeof putMember>> = {}): BodyIn<typeof pu
   ...more,
 })
 
-const within = (branch: string, memberId: string) => ({ organisationId: place.node(branch).id, memberId })
+const within = (branch: string, memberId: string) => ({ organisationId: testApp.node(branch).id, memberId })
 const register = async (body: BodyIn<typeof putMember>, memberId: string = randomUUID()) => {
   await secretary.call(putMember, { params: within('甲村党支部', memberId), body })
   return memberId
 }
 const events = (memberId: string) =>
-  place.inside((ctx) => ctx.query(sql<{ type: string }>`select type from platform.event where subject_id = ${memberId} order by position`))
+  testApp.inside((ctx) =>
+    ctx.query(sql<{ type: string }>`select type from platform.event where subject_id = ${memberId} order by position`),
+  )
 const totals = async (branch: string, by: Person) => {
-  const { total, full, counts } = await by.call(listMembers, { params: { organisationId: place.node(branch).id } })
+  const { total, full, counts } = await by.call(listMembers, { params: { organisationId: testApp.node(branch).id } })
   return { total, full, counts }
 }
 
@@ -67,18 +69,20 @@ test('with a new number on record the member signs in, once the superior has agr
   const [old, now] = ['19900000088', '19900000089']
   const body = someone({ phone: old })
   const id = await register(body)
-  const { identity } = place.house.services
-  const account = await place.inside((ctx) => identity.ensureAccount(ctx, { id: randomUUID(), name: body.name, phone: old, subjectId: id }))
+  const { identity } = testApp.app.services
+  const account = await testApp.inside((ctx) =>
+    identity.ensureAccount(ctx, { id: randomUUID(), name: body.name, phone: old, subjectId: id }),
+  )
   const change = { params: within('甲村党支部', id), body: { ...body, phone: now, version: 1 } }
   const asked = await secretary.refusal(putMember, change)
   expect(asked).toMatchObject({ code: 'AGREEMENT_NEEDED', detail: expect.stringContaining('以后用手机号199****0089登录') as string })
-  await agreed(await place.signIn('COMMITTEE_ADMIN', '甲镇党委'), () => secretary.call(putMember, change))
-  const opened = (phone: string) => place.inside(async (ctx) => (await identity.findAccount(ctx, phone))?.id)
+  await withApproval(await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委'), () => secretary.call(putMember, change))
+  const opened = (phone: string) => testApp.inside(async (ctx) => (await identity.findAccount(ctx, phone))?.id)
   expect([await opened(now), await opened(old)]).toEqual([account, undefined])
   // Or a branch and one person above would take over whoever sits higher still.
-  const node = place.node('省委')
+  const node = testApp.node('省委')
   const higher = { id: randomUUID(), accountId: account, role: 'SECURITY_ADMIN' as const, nodeId: node.id, from: '2026-01-01', until: null }
-  await place.inside((ctx) => identity.putPost(ctx, { ...higher, grantedBy: null }))
+  await testApp.inside((ctx) => identity.putPost(ctx, { ...higher, grantedBy: null }))
   const again = { params: change.params, body: { ...body, phone: '19900000090', version: 2 } }
   expect(await secretary.refusal(putMember, again)).toMatchObject({ code: 'ASK_SUPERIOR', fields: [{ path: 'body.phone' }] })
 })
@@ -87,8 +91,8 @@ test('with a new number on record the member signs in, once the superior has agr
 test('the first number of whoever has a seat, here or above, takes a second person, whoever writes it; so does their name', async () => {
   const body = someone({ name: '罗正明', phone: null })
   const id = await register(body)
-  const town = place.node('甲镇党委')
-  await place.inside(async (ctx) => {
+  const town = testApp.node('甲镇党委')
+  await testApp.inside(async (ctx) => {
     await ctx.query(
       sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on) values (${town.id}, 1, '2024-01-01', '2099-01-01')`,
     )
@@ -96,14 +100,14 @@ test('the first number of whoever has a seat, here or above, takes a second pers
     await setSeats(ctx, [{ organisationId: town.id, seats: [seat] }])
   })
   const change = { params: within('甲村党支部', id), body: { ...body, phone: '19900000093', version: 1 } }
-  const clerk = await place.signIn('COMMITTEE_ADMIN', town)
+  const clerk = await testApp.signIn('COMMITTEE_ADMIN', town)
   for (const one of [secretary, clerk]) expect(await one.refusal(putMember, change)).toMatchObject({ code: 'AGREEMENT_NEEDED' })
   const renamed = { ...change, body: { ...change.body, name: '罗正民' } }
   const detail = expect.stringMatching(/改为罗正民.*199\*{4}0093/) as string
   expect(await secretary.refusal(putMember, renamed)).toMatchObject({ code: 'AGREEMENT_NEEDED', detail })
-  expect(await agreed(clerk, () => secretary.call(putMember, renamed))).toMatchObject({ name: '罗正民', signIn: 'READY' })
+  expect(await withApproval(clerk, () => secretary.call(putMember, renamed))).toMatchObject({ name: '罗正民', signIn: 'READY' })
   // What the clerk asked for waits no longer.
-  await place.inside((ctx) => ctx.query(sql`update platform.agreement set state = 'WITHDRAWN' where state = 'ASKED'`))
+  await testApp.inside((ctx) => ctx.query(sql`update platform.agreement set state = 'WITHDRAWN' where state = 'ASKED'`))
 })
 
 // Was: 盘文亮 was given 刀玉香's number without a question, and “ring them” rang the wrong one.
@@ -129,7 +133,7 @@ describe('registering', () => {
     expect(member.identityMasked).toBe(`530000***********${body.identityNumber.slice(-1)}`)
     expect(JSON.stringify(member)).not.toContain(body.identityNumber)
     expect(await totals('甲村党支部', secretary)).toEqual({ total: before.total + 1, full: before.full + 1, counts: before.counts + 1 })
-    const { sealed } = await place.inside((ctx) =>
+    const { sealed } = await testApp.inside((ctx) =>
       ctx.get(
         sql<{ sealed: string }>`select encode(identity_sealed, 'escape') || identity_masked as sealed from members.member where id = ${id}`,
       ),
@@ -216,12 +220,12 @@ describe('registering', () => {
   })
 
   test('a committee holds no members, and a group must belong to the branch', async () => {
-    const admin = await place.signIn('COMMITTEE_ADMIN', '甲镇党委')
-    const params = { organisationId: place.node('甲镇党委').id, memberId: randomUUID() }
+    const admin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const params = { organisationId: testApp.node('甲镇党委').id, memberId: randomUUID() }
     expect(await admin.refusal(putMember, { params, body: someone() })).toMatchObject({ status: 409, code: 'KIND_NOT_APPLICABLE' })
     const refused = await secretary.refusal(putMember, {
       params: within('甲村党支部', randomUUID()),
-      body: someone({ groupId: place.node('乙村党支部').id }),
+      body: someone({ groupId: testApp.node('乙村党支部').id }),
     })
     expect(refused).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.groupId' }] })
   })
@@ -232,7 +236,7 @@ describe('registering', () => {
     await register(someone({ membership: 'SUSPENDED' }))
     await register(someone({ stage: 'ACTIVIST', membership: 'NONE', joinedOn: null, fullMemberOn: null }))
     const suspended = await register(someone())
-    await place.inside((ctx) =>
+    await testApp.inside((ctx) =>
       ctx.query(sql`update members.member set rights_suspended_until = platform.today() + 30 where id = ${suspended}`),
     )
     await register(someone({ name: '重新计数' }))
@@ -243,9 +247,9 @@ describe('registering', () => {
 
 describe('finding', () => {
   test('by the beginning of the name, of pinyin or of initials; pages hold everybody once in either order', async () => {
-    const branch = place.node('乙村党支部')
-    const ids = await place.addMembers(branch, 25)
-    const reader = await place.signIn('RECORDER', branch)
+    const branch = testApp.node('乙村党支部')
+    const ids = await testApp.addMembers(branch, 25)
+    const reader = await testApp.signIn('RECORDER', branch)
     for (const sort of ['name', 'joinedOn'] as const) {
       const seen: string[] = []
       let cursor: string | undefined
@@ -271,7 +275,7 @@ describe('finding', () => {
   test('by surnames as they are read, and with any dot in a name or none', async () => {
     for (const name of ['曾志强', '单晓梅', '仇大山', '解小平', '阿卜杜热合曼·买买提依明']) await register(someone({ name }))
     const found = async (q: string) =>
-      (await secretary.call(listMembers, { params: { organisationId: place.node('甲村党支部').id }, query: { q } })).items.map(
+      (await secretary.call(listMembers, { params: { organisationId: testApp.node('甲村党支部').id }, query: { q } })).items.map(
         ({ name }) => name,
       )
     for (const [q, name] of [
@@ -300,7 +304,7 @@ describe('finding', () => {
   test('by the characters, the spelling or the initials a name begins with, also one that begins with letters', async () => {
     const id = await register(someone({ name: 'K·古丽', phone: '19900000078' }))
     const found = async (q: string) =>
-      (await secretary.call(listMembers, { params: { organisationId: place.node('甲村党支部').id }, query: { q } })).items.map(
+      (await secretary.call(listMembers, { params: { organisationId: testApp.node('甲村党支部').id }, query: { q } })).items.map(
         (member) => member.id,
       )
     expect(await found('K·古')).toEqual([id])
@@ -308,9 +312,9 @@ describe('finding', () => {
   })
 
   test('each page is planned for the scope it is asked for, however often: a plan for any scope reads a province to show a branch', async () => {
-    const ask = () => secretary.call(listMembers, { params: { organisationId: place.node('甲村党支部').id } })
+    const ask = () => secretary.call(listMembers, { params: { organisationId: testApp.node('甲村党支部').id } })
     for (let n = 0; n < 10; n += 1) await ask()
-    const { pool } = place.house
+    const { pool } = testApp.app
     const clients = await Promise.all(Array.from({ length: pool.load().idle }, () => pool.connect()))
     const plans = { custom: 0, generic: 0 }
     for (const client of clients) {
@@ -336,16 +340,16 @@ describe('finding', () => {
   })
 
   test('behind the queries row-level security shows nothing without a scope, and only the own scope with one', async () => {
-    const pool = openPool(place.url, 'app', 1)
+    const pool = openPool(testApp.url, 'app', 1)
     try {
       const counted = sql<{ n: number; paths: string[] }>`select count(*)::int as n, array_agg(distinct path) as paths from members.member`
       expect(await transact(pool, (ctx) => ctx.get(counted))).toMatchObject({ n: 0 })
-      const node = place.node('丙村党支部')
+      const node = testApp.node('丙村党支部')
       const post = { id: randomUUID(), role: 'BRANCH_SECRETARY' as const, node, from: '2020-01-01', until: null }
       const seen = () => transact(pool, (ctx) => ctx.get(counted), { caller: { account: null, post, purpose: null, language: 'zh' } })
       // Others of this file may have registered somebody here.
       const { n } = await seen()
-      await place.addMembers(node, 2)
+      await testApp.addMembers(node, 2)
       expect(await seen()).toEqual({ n: n + 2, paths: [node.path] })
     } finally {
       await pool.end()
@@ -356,9 +360,9 @@ describe('finding', () => {
 describe('looking', () => {
   // Was: a file of more than 1,000 rows took two people, and 28,000 members were read page by page by one.
   test('page by page nobody reads a province; the same page again is no more', async () => {
-    await place.addMembers('丙村党支部', 200)
-    const reader = await place.signIn('COMMITTEE_ADMIN', '乙镇党委', { name: '勤快人' })
-    const params = { organisationId: place.node('丙村党支部').id }
+    await testApp.addMembers('丙村党支部', 200)
+    const reader = await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委', { name: '勤快人' })
+    const params = { organisationId: testApp.node('丙村党支部').id }
     const page = (n: number) =>
       reader.ask(listMembers, { params, query: { limit: 200, asOf: dayOf(new Date()), q: '', cursor: cursors[n] } })
     const cursors = Array.from({ length: 30 }, (_, n) => Buffer.from(`${'!'.repeat(n + 1)}~${randomUUID()}`).toString('base64url'))
@@ -379,7 +383,7 @@ describe('looking', () => {
     // Was: whoever only rang somebody was sent their identity number too.
     const rung = await secretary.call(revealPhone, { params: within('甲村党支部', id), purpose: '打电话' })
     expect(rung).toEqual({ phone: body.phone })
-    const person = await place.signIn('MEMBER', '甲村党支部', { memberId: id, name: '盘文亮' })
+    const person = await testApp.signIn('MEMBER', '甲村党支部', { memberId: id, name: '盘文亮' })
     expect(await person.call(getMyMember)).toMatchObject({ id, name: '盘文亮' })
     const { items } = await person.call(listWhoLooked)
     expect(items.find((entry) => entry.operation === 'members.revealIdentity')).toMatchObject({
@@ -396,31 +400,33 @@ describe('looking', () => {
 
 describe('belonging', () => {
   test('members follow a branch that is merged; who belonged where on a day before stays known', async () => {
-    const into = place.node('乙村党支部')
-    const department = await place.signIn('ORG_DEPARTMENT', '省委')
+    const into = testApp.node('乙村党支部')
+    const department = await testApp.signIn('ORG_DEPARTMENT', '省委')
     const today = dayOf(new Date())
     const newBranch = randomUUID()
-    const other = await place.signIn('ORG_DEPARTMENT', '省委')
+    const other = await testApp.signIn('ORG_DEPARTMENT', '省委')
     const decide = (organisationId: string, effectiveOn: string, change: BodyIn<typeof putChange>['change']) => {
       const params = { organisationId, changeId: randomUUID() }
       const body = { documentNo: '甲组〔2026〕1号', decidedOn: effectiveOn, effectiveOn, change }
-      return agreed(other, () => department.call(putChange, { params, body }))
+      return withApproval(other, () => department.call(putChange, { params, body }))
     }
-    await decide(place.node('甲镇党委').id, '2020-01-02', {
+    await decide(testApp.node('甲镇党委').id, '2020-01-02', {
       kind: 'CREATE',
       newId: newBranch,
-      parentId: place.node('甲镇党委').id,
+      parentId: testApp.node('甲镇党委').id,
       organisationKind: 'BRANCH',
       name: '甲镇丁村党支部',
       shortName: '丁村党支部',
       sector: 'RURAL',
     })
-    const town = await place.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const id = randomUUID()
     await town.call(putMember, { params: { organisationId: newBranch, memberId: id }, body: someone({ name: '罗家旺' }) })
-    await place.inside((ctx) => ctx.query(sql`update members.affiliation set valid_from = ${addMonths(today, -6)} where member_id = ${id}`))
+    await testApp.inside((ctx) =>
+      ctx.query(sql`update members.affiliation set valid_from = ${addMonths(today, -6)} where member_id = ${id}`),
+    )
     await decide(newBranch, today, { kind: 'MERGE', into: into.id })
-    await place.catchUp()
+    await testApp.catchUp()
     const listed = async (organisationId: string, asOf?: string) =>
       (await town.call(listMembers, { params: { organisationId }, query: { asOf, limit: 200 } })).items.filter((member) => member.id === id)
     expect(await listed(into.id)).toMatchObject([{ organisationId: into.id }])
@@ -428,7 +434,7 @@ describe('belonging', () => {
     expect(await listed(newBranch, addDays(today, -10))).toMatchObject([{ organisationId: newBranch }])
     expect(await listed(into.id, addDays(today, -10))).toEqual([])
     expect(await listed(newBranch, addMonths(today, -7))).toEqual([])
-    const open = await place.inside((ctx) =>
+    const open = await testApp.inside((ctx) =>
       ctx.query(
         sql<{
           organisationId: string
@@ -442,19 +448,19 @@ describe('belonging', () => {
 // Seen to fail as it was: any id and any name were listed as the secretary of a branch.
 test('a committee is seated with members one looks after, under the names on record', async () => {
   const memberId = await register(someone({ name: '普秀兰' }))
-  const [stranger = ''] = await place.addMembers('丙村党支部', 1)
-  const town = await place.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  const [stranger = ''] = await testApp.addMembers('丙村党支部', 1)
+  const town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
   const today = dayOf(new Date())
   const seating = (who: string) => {
     const seat = { role: '书记' as const, memberId: who, name: '随便写的', from: today, until: null, source: 'ELECTED' as const }
     const term = { seq: 1, startOn: today, nominalEndOn: addMonths(today, 60), extendedTo: null, seats: [seat] }
     return {
-      params: { organisationId: place.node('甲村党支部').id, changeId: randomUUID() },
+      params: { organisationId: testApp.node('甲村党支部').id, changeId: randomUUID() },
       body: { documentNo: '甲党发〔2026〕9号', decidedOn: today, effectiveOn: today, change: { kind: 'TERM' as const, term } },
     }
   }
   expect(await town.refusal(putChange, seating(stranger))).toMatchObject({ code: 'CHANGE_NOT_POSSIBLE' })
   await town.call(putChange, seating(memberId))
-  const { term } = await town.call(getOrganisation, { params: { organisationId: place.node('甲村党支部').id } })
+  const { term } = await town.call(getOrganisation, { params: { organisationId: testApp.node('甲村党支部').id } })
   expect(term?.seats).toMatchObject([{ name: '普秀兰' }])
 })

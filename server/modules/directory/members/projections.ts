@@ -1,6 +1,6 @@
 /** Members follow their branch: when it moves, merges or splits, so do they. */
 import { findNode, followMove, namesOf, type OpenWork } from '#modules/directory/organisations'
-import { type Context, endPostsAt, type Event, movePostsAt, type Projection, sql, tell } from '#platform'
+import { type Context, endPostsAt, type Event, movePostsAt, type Projection, sql, notifyAll } from '#platform'
 import { transfer } from './transfer.ts'
 
 const text = (event: Event, key: string) => (typeof event.data[key] === 'string' ? event.data[key] : '')
@@ -21,7 +21,7 @@ async function endOffices(ctx: Context, event: Event): Promise<void> {
   const held = await endPostsAt(ctx, nodeId)
   const name = (await findNode(ctx, nodeId))?.name ?? ''
   const into = event.type.endsWith('.merged') ? await findNode(ctx, text(event, 'into')) : undefined
-  await tell(ctx, held, {
+  await notifyAll(ctx, held, {
     kind: 'members.officeEnded',
     title: { zh: `${name}已经撤销`, en: `${name} has been dissolved` },
     body: {

@@ -1,6 +1,6 @@
 import { listGroups, putGroup } from '#contract/directory/groups'
 import * as contract from '#contract/directory/members'
-import { attempt, handle, type Handled, handleReading, type Services } from '#platform'
+import { rateLimit, handle, type RouteHandler, handleReading, type Services } from '#platform'
 import { correct } from './correct.ts'
 import * as groups from './groups.ts'
 import { list } from './list.ts'
@@ -11,12 +11,12 @@ import { write } from './write.ts'
 /** Full numbers one person may open, and exact searches, in an hour. */
 const revealsPerHour = 60
 
-export function routes(services: Services): Handled[] {
+export function routes(services: Services): RouteHandler[] {
   const { secrets } = services
   const perPerson = (accountId: string) => secrets.passing('account', accountId)
   const openPhone = (phone: Buffer | null) => (phone === null ? null : secrets.open(phone))
   const look: typeof sealedOf = async (ctx, ...of) => {
-    await attempt(ctx, 'reveal', perPerson(ctx.account.id), revealsPerHour, 3600)
+    await rateLimit(ctx, 'reveal', perPerson(ctx.account.id), revealsPerHour, 3600)
     return sealedOf(ctx, ...of)
   }
   return [
@@ -41,7 +41,7 @@ export function routes(services: Services): Handled[] {
       phone: openPhone((await look(ctx, node, params.memberId, contract.revealPhone.id)).phone),
     })),
     handle(contract.findMember, async (ctx, { body }) => {
-      await attempt(ctx, 'find', perPerson(ctx.account.id), revealsPerHour, 3600)
+      await rateLimit(ctx, 'find', perPerson(ctx.account.id), revealsPerHour, 3600)
       return findExactly(ctx, services, body)
     }),
     handle(contract.getMyMember, (ctx) => getOwn(ctx)),

@@ -1,6 +1,6 @@
 /** A branch without a secretary: whoever looks after it is asked for one, until there is one. Source: ORG-NO-COMMITTEE. */
-import { findNode, findTerm, touchedBy, whoElse } from '#modules/directory/organisations'
-import { type Context, type Projection, sql, takeBack, tell } from '#platform'
+import { findNode, findTerm, touchedBy, listAlternateApprovers } from '#modules/directory/organisations'
+import { type Context, type Projection, sql, retractNotifications, notifyAll } from '#platform'
 import { dayOf, lacksSecretary } from '#rules'
 import { memberCounts } from './roster.ts'
 
@@ -27,8 +27,9 @@ async function seek(ctx: Context, id: string): Promise<void> {
   const counts = await memberCounts(ctx, sql`select ${branch.county}::text, ${id}::uuid`)
   const today = dayOf(ctx.now)
   const term = await findTerm(ctx, id, today)
-  if (branch.ended || !lacksSecretary({ kind: branch.kind, term }, counts, { on: today, at: branch.county })) return takeBack(ctx, [once])
-  await tell(ctx, await whoElse(ctx, branch, 'change:organisation', { accounts: [] }), {
+  if (branch.ended || !lacksSecretary({ kind: branch.kind, term }, counts, { on: today, at: branch.county }))
+    return retractNotifications(ctx, [once])
+  await notifyAll(ctx, await listAlternateApprovers(ctx, branch, 'change:organisation', { accounts: [] }), {
     kind: 'members.toSeat',
     title: { zh: `${branch.name}没有书记`, en: `${branch.name} has no secretary` },
     body: { zh: '请安排选举或者指定书记，再登记届次和班子。', en: 'Have one elected or appointed, then enter the term of office.' },

@@ -7,15 +7,15 @@ import {
   type Context,
   DomainError,
   endPosts,
-  mustAgree,
+  requireApproval,
   type Node,
   type Post,
   Scope,
-  type Sentence,
+  type LocalizedText,
   type Services,
   sql,
-  tell,
-  wrong,
+  notifyAll,
+  validationError,
 } from '#platform'
 import { endSeats } from '#modules/directory/organisations'
 import { dayOf, maskPhone } from '#rules'
@@ -84,7 +84,7 @@ export async function agreeOnPhone(
   if (beyond !== undefined) {
     const zh = `此人还担任${beyond.node.name}的${roles[beyond.role].zh}，登录的号码不能由支部改。请先由安全管理员结束那个岗位，再用新号码授予。`
     const en = `This person is also ${roles[beyond.role].en.toLowerCase()} at ${beyond.node.name}, so a branch cannot change the number they sign in with. Ask the security administrator to end that post and give it to the new number.`
-    throw wrong('ASK_SUPERIOR', 'body.phone', zh, en)
+    throw validationError('ASK_SUPERIOR', 'body.phone', zh, en)
   }
   const phone = maskPhone(body.phone)
   const what = {
@@ -101,7 +101,7 @@ export async function moveAccount(ctx: Context, { identity, outgoing, forget }: 
   await identity.movePhone(ctx, accountId, phone)
   await identity.shutOut(ctx, accountId)
   ctx.after(() => forget(accountId))
-  await tell(ctx, [accountId], {
+  await notifyAll(ctx, [accountId], {
     kind: 'members.phone',
     title: { zh: `您以后用${maskPhone(phone)}登录`, en: `You sign in with ${maskPhone(phone)} from now on` },
     body: {
@@ -118,7 +118,7 @@ interface Change {
   operation: Operation
   memberId: string
   body: unknown
-  what: Sentence
+  what: LocalizedText
   accounts: readonly string[]
 }
 
@@ -130,7 +130,7 @@ export async function superiorAgrees(
   before: Pick<OnRecord, 'name' | 'identityMasked'>,
   { operation, memberId, body, what, accounts }: Change,
 ): Promise<void> {
-  await mustAgree(ctx, services, {
+  await requireApproval(ctx, services, {
     operation,
     needs: 'change:organisation',
     node: { id, path, county },
@@ -144,7 +144,7 @@ export async function superiorAgrees(
 }
 
 const tellLeft = (ctx: Context, branch: Node, accounts: readonly string[]): Promise<unknown> =>
-  tell(ctx, accounts, {
+  notifyAll(ctx, accounts, {
     kind: 'members.left',
     title: { zh: '您的党籍状态有变化', en: 'Your membership has changed' },
     body: {

@@ -1,7 +1,7 @@
 import { memberChanges, contacts, genders, memberships, mobilities, stages } from '#contract/directory/members'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   {
     table: 'members.member',
     master: 'extranet',

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listMembers } from '#contract/directory/members'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 
-let open: OpenTestHouse
+let open: TestApp
 beforeAll(async () => {
-  open = await openTestHouse()
+  open = await createTestApp()
 })
 afterAll(() => open.close())
 

@@ -7,28 +7,28 @@ import { getMember, getMyMember, listMembers, putMember, transferMember } from '
 import { listNotifications } from '#contract/portal/notifications'
 import { getOrganisation, putChange } from '#contract/directory/organisations'
 import { listPosts } from '#contract/portal/posts'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { rosterOf } from '#modules/directory/members'
 import { sql } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
 import { foundGroup } from '../../../test/group.ts'
 import { memberBody } from '../../../test/membership.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let town: Person
 let people: string[]
 const today = dayOf(new Date())
 const [old, next] = ['甲村党支部', '乙村党支部']
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  town = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
-  people = await place.addMembers(old, 7)
-  await place.addMembers(next, 3)
+  testApp = await createTestApp()
+  town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  people = await testApp.addMembers(old, 7)
+  await testApp.addMembers(next, 3)
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
-const id = (name: string) => place.node(name).id
+const id = (name: string) => testApp.node(name).id
 const going = (memberId: string, branch: string, since = today) => ({
   params: { organisationId: id('甲镇党委'), memberId },
   body: { branchId: id(branch), since },
@@ -61,8 +61,8 @@ describe('a member goes to another branch', () => {
   // Was: nothing in the product moved a member who stayed near; a new branch remained empty.
   test('by the superior of both: file, counts, rolls, posts and both branches follow', async () => {
     const [memberId = ''] = people
-    const member = await place.signIn('MEMBER', old, { memberId, name: '白世志' })
-    const [left, came] = [await place.signIn('BRANCH_SECRETARY', old), await place.signIn('BRANCH_SECRETARY', next)]
+    const member = await testApp.signIn('MEMBER', old, { memberId, name: '白世志' })
+    const [left, came] = [await testApp.signIn('BRANCH_SECRETARY', old), await testApp.signIn('BRANCH_SECRETARY', next)]
     const gatherings = { [old]: randomUUID(), [next]: randomUUID() }
     for (const [branch, secretary] of [
       [old, left],
@@ -79,12 +79,12 @@ describe('a member goes to another branch', () => {
       return (await town.call(getGathering, { params })).roster.some((row) => row.memberId === memberId)
     }
     const before = [await counted(old), await counted(next)] as const
-    await place.catchUp()
+    await testApp.catchUp()
     expect([await expected(old), await expected(next)]).toEqual([true, false])
 
     expect(await town.call(transferMember, going(memberId, next))).toMatchObject({ organisationId: id(next), branchSince: today })
     expect(await town.call(transferMember, going(memberId, next))).toMatchObject({ organisationId: id(next), version: 2 })
-    await place.catchUp()
+    await testApp.catchUp()
 
     expect([await counted(old), await counted(next)]).toEqual([before[0] - 1, before[1] + 1])
     expect([await expected(old), await expected(next)]).toEqual([false, true])
@@ -102,17 +102,17 @@ describe('a member goes to another branch', () => {
   // Was: a post that had ended was to begin after its end, and whoever had once been suspended could not be moved, nor their branch merged.
   test('posts that had ended stay behind; whoever leads a group of the old branch leads it no more', async () => {
     const [, , , memberId = ''] = people
-    const group = await foundGroup(place, place.node(old), '甲村第一党小组')
-    const member = await place.signIn('MEMBER', old, { memberId, name: '黄开才' })
+    const group = await foundGroup(testApp, testApp.node(old), '甲村第一党小组')
+    const member = await testApp.signIn('MEMBER', old, { memberId, name: '黄开才' })
     const posts = () =>
-      place.inside((ctx) =>
+      testApp.inside((ctx) =>
         ctx.query(sql<{ role: string; nodeId: string; ended: boolean }>`
           select p.role, p.node_id as "nodeId", coalesce(p.until_day < platform.today(), false) as ended from platform.post p
           join platform.account a on a.id = p.account_id where a.subject_id = ${memberId} order by p.role, p.from_day`),
       )
     const add = (role: 'MEMBER' | 'GROUP_LEADER', nodeId: string, from: string, until: string | null) =>
-      place.inside((ctx) =>
-        place.house.services.identity.putPost(ctx, {
+      testApp.inside((ctx) =>
+        testApp.app.services.identity.putPost(ctx, {
           id: randomUUID(),
           accountId: member.accountId,
           role,
@@ -134,7 +134,7 @@ describe('a member goes to another branch', () => {
 
   test('not by a branch, not out of reach, not into a committee, not before they came and not in the future', async () => {
     const [, memberId = ''] = people
-    const secretary = await place.signIn('BRANCH_SECRETARY', old)
+    const secretary = await testApp.signIn('BRANCH_SECRETARY', old)
     expect(await secretary.refusal(transferMember, going(memberId, next))).toMatchObject({ status: 403 })
     expect(await town.refusal(transferMember, going(memberId, '丙村党支部'))).toMatchObject({ status: 404 })
     expect(await town.refusal(transferMember, going(memberId, '甲镇党委'))).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
@@ -150,7 +150,7 @@ describe('a member goes to another branch', () => {
     await town.call(putMember, { params: { organisationId: id(old), memberId }, body })
     const again = { params: { organisationId: id(next), memberId: randomUUID() }, body }
     expect((await town.refusal(putMember, again)).detail).toContain(`${old}的陶正学`)
-    const other = await place.signIn('BRANCH_SECRETARY', next)
+    const other = await testApp.signIn('BRANCH_SECRETARY', next)
     expect((await other.refusal(putMember, again)).detail).not.toContain('陶正学')
   })
 })
@@ -162,9 +162,9 @@ describe('a member goes to another county', () => {
     const memberId = randomUUID()
     const body = memberBody({ name: '罗远行', branchSince: addDays(today, -400), phone: '10000007001', address: '甲村一组' })
     await town.call(putMember, { params: { organisationId: id(old), memberId }, body })
-    const member = await place.signIn('MEMBER', old, { memberId, name: '罗远行' })
-    const [province, left] = [await place.signIn('ORG_DEPARTMENT', '省委'), await place.signIn('BRANCH_SECRETARY', old)]
-    const came = await place.signIn('BRANCH_SECRETARY', far)
+    const member = await testApp.signIn('MEMBER', old, { memberId, name: '罗远行' })
+    const [province, left] = [await testApp.signIn('ORG_DEPARTMENT', '省委'), await testApp.signIn('BRANCH_SECRETARY', old)]
+    const came = await testApp.signIn('BRANCH_SECRETARY', far)
     const to = (branch: string, since: string) =>
       province.call(transferMember, { params: { organisationId: id('省委'), memberId }, body: { branchId: id(branch), since } })
     const listed = async (who: Person, branch: string, asOf?: string) =>
@@ -181,7 +181,7 @@ describe('a member goes to another county', () => {
     expect([await listed(left, old), await listed(left, old, later), await listed(left, old, earlier)]).toEqual([[], [], ['罗远行']])
     expect([await listed(came, far), await listed(came, far, earlier)]).toEqual([['罗远行'], []])
     for (const asOf of [undefined, earlier, later]) expect(await listed(province, '省委', asOf)).toEqual(['罗远行'])
-    const roster = await place.inside((ctx) => rosterOf(ctx, place.node(old), { day: earlier }))
+    const roster = await testApp.inside((ctx) => rosterOf(ctx, testApp.node(old), { day: earlier }))
     expect(roster).toContainEqual(expect.objectContaining({ name: '罗远行', hasVote: true }))
     // Neither number nor id can be registered again where they were.
     const again = (as: string, more = body) => left.refusal(putMember, { params: { organisationId: id(old), memberId: as }, body: more })
@@ -190,7 +190,7 @@ describe('a member goes to another county', () => {
 
     expect(await to(next, addDays(today, -5))).toMatchObject({ county: '532530', organisationId: id(next), address: '甲村一组' })
     expect(await listed(came, far, later)).toEqual(['罗远行'])
-    const ledger = await place.inside((ctx) =>
+    const ledger = await testApp.inside((ctx) =>
       ctx.query(sql<{ line: string }>`
         select concat_ws(' ', county, kind, gain, platform.today() - on_day) as line from members.change where member_id = ${memberId} order by place`),
     )
@@ -212,14 +212,14 @@ describe('a secretary who goes', () => {
     const branch = async (asOf?: string) => town.call(getOrganisation, { params: { organisationId: id(old) }, query: { asOf } })
     expect((await branch()).findings.map(({ ruleId }) => ruleId)).not.toContain('ORG-NO-COMMITTEE')
     await town.call(transferMember, going(memberId, next))
-    await place.catchUp()
+    await testApp.catchUp()
     expect(await told(town)).toContain(`${old}没有书记`)
     const now = await branch()
     expect(now.term?.seats).toEqual([])
     expect(now.findings.map(({ sentence }) => sentence.zh).join()).toContain('现在没有书记')
     expect((await branch(addDays(today, -1))).term?.seats).toMatchObject([{ role: '书记', memberId }])
     await seat(old, people[1] ?? '')
-    await place.catchUp()
+    await testApp.catchUp()
     expect(await told(town)).not.toContain(`${old}没有书记`)
   })
 })

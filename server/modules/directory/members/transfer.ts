@@ -15,10 +15,10 @@ import {
   movePosts,
   type Node,
   notify,
-  type Sentence,
+  type LocalizedText,
   type Services,
   sql,
-  wrong,
+  validationError,
 } from '#platform'
 import { dayOf } from '#rules'
 import { noteChange } from './ledger.ts'
@@ -165,7 +165,7 @@ async function tellEverybody(
   day: string,
 ): Promise<void> {
   const names = people.map(({ name }) => name)
-  const went: Sentence = {
+  const went: LocalizedText = {
     zh: `${names.join('、')}自${day}起从${from.name}转到${to.name}。`,
     en: `From ${day} on ${names.join(', ')} belong${names.length === 1 ? 's' : ''} to ${to.name}, no longer to ${from.name}.`,
   }
@@ -229,9 +229,14 @@ export async function transferOne(
   if (from === undefined || !from.path.startsWith(node.path)) throw new DomainError('NOT_FOUND')
   if (!holdsMembers(to.kind)) throw holdsNone(to.name)
   if (to.ended) throw new DomainError('ENDED')
-  if (since > dayOf(ctx.now)) throw wrong('DATES_DISAGREE', 'body.since', '这一天还没有到', 'this day has not come yet')
+  if (since > dayOf(ctx.now)) throw validationError('DATES_DISAGREE', 'body.since', '这一天还没有到', 'this day has not come yet')
   if (member.came !== null && since < member.came)
-    throw wrong('DATES_DISAGREE', 'body.since', `党员${member.came}才到${from.name}`, `the member came to ${from.name} on ${member.came}`)
+    throw validationError(
+      'DATES_DISAGREE',
+      'body.since',
+      `党员${member.came}才到${from.name}`,
+      `the member came to ${from.name} on ${member.came}`,
+    )
   await mustBeFreeToGo(ctx, from, memberId)
   await transfer(ctx, from, to, [memberId], { on: since })
   ctx.audit({ operation: 'members.transferMember', county: from.county, subjectId: memberId, rows: 1 })

@@ -4,20 +4,20 @@ import { findNode, mustBeGroup, seatsOf, superiorsOf } from '#modules/directory/
 import type { BodyOf } from '#contract/operation'
 import type { putMember } from '#contract/directory/members'
 import {
-  attempt,
-  cannot,
+  rateLimit,
+  domainError,
   type Context,
   DomainError,
   hashOf,
   type Node,
-  refuseSpent,
+  assertWithinRateLimit,
   save,
-  sentAgain,
-  type Sentence,
+  checkIdempotency,
+  type LocalizedText,
   type Services,
   sql,
-  wrong,
-  inTurn,
+  validationError,
+  advisoryLock,
 } from '#platform'
 import { dayOf, maskPhone } from '#rules'
 import { belongs, isHereSince } from './affiliation.ts'
@@ -45,7 +45,7 @@ type Input = BodyOf<typeof putMember>
 /** Organisations to which members belong directly. */
 export const holdsMembers = (kind: string): boolean => ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG'].includes(kind)
 export const holdsNone = (name: string) =>
-  cannot('KIND_NOT_APPLICABLE', `${name}不直接管理党员，请选择一个党支部。`, `No members belong to ${name} directly; choose a branch.`)
+  domainError('KIND_NOT_APPLICABLE', `${name}不直接管理党员，请选择一个党支部。`, `No members belong to ${name} directly; choose a branch.`)
 
 /**
  * Registers or updates a member of this branch; another standing than that on record is a correction. The same request twice is the same member once.
@@ -72,7 +72,7 @@ export async function write(ctx: Context, services: Services, branch: Node, memb
     where county = ${branch.county} and id = ${memberId} for update`)
   // Sent again after the member has gone to another branch, it was done all the same.
   if (before?.contentHash.equals(contentHash) === true) return
-  sentAgain(before, { organisationId: branch.id }, { contentHash }, version)
+  checkIdempotency(before, { organisationId: branch.id }, { contentHash }, version)
   if (input.groupId !== null) await mustBeGroup(ctx, branch, input.groupId)
   const sealed = sealPersonal(services.secrets, identity, input.phone)
   if (before?.identityHash.equals(sealed.identityHash) !== true) await refuseTaken(ctx, services, branch, identity, memberId)
@@ -136,8 +136,8 @@ const takenADay = 10
 
 /** Whoever tries numbers learns who is or was a member: each hit is counted, and the person sees who looked. @throws DomainError TOO_MANY_ATTEMPTS */
 export async function countHit(ctx: Context, secrets: Services['secrets'], county: string, whose: string | null): Promise<void> {
-  ctx.evenIfRefused((again) => again.audit({ operation: 'members.putMember', county, subjectId: whose, rows: 0 }))
-  await attempt(ctx, 'identity-taken', secrets.passing('account', ctx.account.id), takenADay, 86_400)
+  ctx.writeDespiteRollback((again) => again.audit({ operation: 'members.putMember', county, subjectId: whose, rows: 0 }))
+  await rateLimit(ctx, 'identity-taken', secrets.passing('account', ctx.account.id), takenADay, 86_400)
 }
 
 /**
@@ -148,9 +148,9 @@ export async function refuseTaken(ctx: Context, { secrets }: Services, branch: N
   const hashes = secrets.lookups('identity', identity)
   const who = secrets.passing('account', ctx.account.id)
   // Hit or miss: beyond the limit neither is told.
-  await refuseSpent(ctx, 'identity-taken', who, takenADay, 86_400)
+  await assertWithinRateLimit(ctx, 'identity-taken', who, takenADay, 86_400)
   const [, { taken, whose, county }] = await Promise.all([
-    inTurn(ctx, hashes.at(-1)?.toString('hex') ?? ''),
+    advisoryLock(ctx, hashes.at(-1)?.toString('hex') ?? ''),
     ctx.get(sql<{ taken: 'IDENTITY_NUMBER' | 'ID' | null; whose: string | null; county: string | null }>`
       select taken, whose, county from members.taken(${hashes}::bytea[], ${memberId}, ${branch.county})`),
   ])
@@ -168,7 +168,7 @@ export async function refuseTaken(ctx: Context, { secrets }: Services, branch: N
 }
 
 /** Whoever looks after both branches need not register anybody again. Of a member elsewhere nothing is told. */
-async function whereTheyAre(ctx: Context, memberId: string | null): Promise<Sentence | undefined> {
+async function whereTheyAre(ctx: Context, memberId: string | null): Promise<LocalizedText | undefined> {
   const member = await ctx.find(sql<{ name: string; organisationId: string }>`
     select m.name, m.organisation_id from members.member m where m.id = ${memberId} and ${ctx.scope.covers(sql`m.path`)}`)
   if (member === undefined) return undefined
@@ -188,5 +188,5 @@ async function askIfShared(ctx: Context, { secrets }: Services, memberId: string
   const { name } = other
   const zh = `${name}登记的也是这个手机号。请核对；确是两人共用，可以照样保存，但只有先登录的一个人能用它登录。`
   const en = `${name} has left the same number. Check it; if they do share a telephone it can be saved all the same, but only the first of them to sign in can do so with it.`
-  throw wrong('PHONE_SHARED', 'body.phone', zh, en)
+  throw validationError('PHONE_SHARED', 'body.phone', zh, en)
 }

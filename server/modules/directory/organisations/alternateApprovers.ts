@@ -1,14 +1,14 @@
 /** Who may decide where somebody else may not: one has had a hand in it, and there is always another. */
 import { holds, ofMembership, type Permission, type Role, roleNames, roles } from '#contract/roles'
-import { type Context, few, type Hands, isOneOf, type Node, type Sentence, sql } from '#platform'
-import { superiorsOf, trailOf } from './nodes.ts'
+import { type Context, opaqueArray, type Contributors, isOneOf, type Node, type LocalizedText, sql } from '#platform'
+import { superiorsOf, ancestorsOf } from './nodes.ts'
 import { seatsOf } from './terms.ts'
 
 export interface Other {
   accountId: string
   name: string
   /** The post, in words. */
-  role: Sentence
+  role: LocalizedText
   organisationId: string
   organisationName: string
 }
@@ -26,26 +26,26 @@ export const isSeated = async (ctx: Context, organisationId: string): Promise<bo
  * @param place `above`: who stands above it, the nearest first, where that is not a party organisation
  * @param isAble does the role do here, beside having the permission?
  */
-export async function whoElse(
+export async function listAlternateApprovers(
   ctx: Context,
   { id, name, path, ended, above }: Standing,
   permission: Permission,
-  hands: Hands,
+  hands: Contributors,
   isAble: (role: Role) => boolean = () => true,
 ): Promise<Other[]> {
-  const superiors = above ?? trailOf(path, await superiorsOf(ctx, [path])).toReversed()
+  const superiors = above ?? ancestorsOf(path, await superiorsOf(ctx, [path])).toReversed()
   const places = [...(ended === true ? [] : [{ id, name }]), ...superiors]
   const able = roleNames.filter((role) => holds(role, permission, true) && isAble(role))
   const seats = able.some((role) => ofMembership.includes(role)) ? await seatsOf(ctx, [id]) : []
   const rows = await ctx.query(sql<{ accountId: string; name: string; memberId: string; nodeId: string; role: (typeof roleNames)[number] }>`
     select distinct on (a.id, p.node_id) a.id as "accountId", a.name, a.subject_id as "memberId", p.node_id, p.role
     from platform.post p join platform.account a on a.id = p.account_id
-    where p.node_id = any(${few(
+    where p.node_id = any(${opaqueArray(
       places.map((place) => place.id),
       'uuid',
-    )}) and p.role = any(${few(able, 'text')}) and a.closed_at is null
+    )}) and p.role = any(${opaqueArray(able, 'text')}) and a.closed_at is null
       and p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today()) and not ${isOneOf(hands)}
-      and (p.role <> all(${ofMembership}::text[]) or (p.node_id = ${id} and a.subject_id = any(${few(
+      and (p.role <> all(${ofMembership}::text[]) or (p.node_id = ${id} and a.subject_id = any(${opaqueArray(
         seats.map(({ memberId }) => memberId),
         'uuid',
       )})))
@@ -63,12 +63,12 @@ export async function whoElse(
 }
 
 /** Hands for `handleGuarded`, with who may do it instead. */
-export const another = (ctx: Context, node: Standing, permission: Permission, hands: Hands): Hands => ({
+export const another = (ctx: Context, node: Standing, permission: Permission, hands: Contributors): Contributors => ({
   ...hands,
-  instead: async () => inWords(await whoElse(ctx, node, permission, hands)),
+  instead: async () => inWords(await listAlternateApprovers(ctx, node, permission, hands)),
 })
 
-function inWords(others: readonly Other[]): Sentence {
+function inWords(others: readonly Other[]): LocalizedText {
   if (others.length === 0) {
     return {
       zh: '现在没有别人可以办理：请上级党组织为另一名同志授予岗位。',

@@ -1,12 +1,12 @@
 /** The area 所在行政区划 of an organisation, and who may choose it. */
-import { type Context, type Node, type Sentence, sql } from '#platform'
+import { type Context, type Node, type LocalizedText, sql } from '#platform'
 
 /**
  * Says why the caller may not give this area to an organisation. An area opens its reports to the organisation that leads it,
  * so a caller can only choose inside the area of their own organisation.
  * @param anywhere skips that limit, for the top organisation's own area
  */
-export async function findAreaProblem(ctx: Context, code: string, anywhere = false): Promise<Sentence | undefined> {
+export async function findAreaProblem(ctx: Context, code: string, anywhere = false): Promise<LocalizedText | undefined> {
   const area = await ctx.find(sql<{ name: string; isInside: boolean }>`
     select a.short_name as name, exists (
       select from organisations.organisation o where o.id = ${ctx.post.node.id} and o.area_code = any(a.above || a.code)) as is_inside

@@ -1,7 +1,7 @@
 /** Given a small tree — province, two prefectures, counties, townships, branches — what a document changes, and what it may not. */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { house, type TestHouse } from '#test-app'
+import { createTestDatabase, type TestDatabase } from '#test-app'
 import { type Caller, type Context, DomainError, type Node, openPool, type Pool, sql, transact, newKeys, Secrets } from '#platform'
 import { addOrganisations, recountAll } from './add.ts'
 import { list, preview, put } from './change.ts'
@@ -13,7 +13,7 @@ import type { Document } from './plan.ts'
 import { get, listChildren } from './read.ts'
 import { seatsOf } from './terms.ts'
 
-let place: TestHouse
+let place: TestDatabase
 let pool: Pool
 const now = new Date('2026-03-31T12:00:00+08:00')
 const members = new Map<string, number>()
@@ -107,7 +107,7 @@ const events = (name: string) =>
 const countedBefore = countOfMembers
 
 beforeAll(async () => {
-  place = await house()
+  place = await createTestDatabase()
   pool = openPool(place.url, 'app', 4)
   provideMemberCounts(async (ctx, among) => {
     const rows = await ctx.query(sql<{ id: string }>`select id from (${among}) as counted(county, id)`)

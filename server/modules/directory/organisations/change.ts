@@ -2,19 +2,19 @@
 import type { z } from 'zod'
 import { type ChangeRecord, type Preview, putChange } from '#contract/directory/organisations'
 import {
-  comesAfter,
+  afterCursor,
   type Context,
   DomainError,
   hashOf,
   insert,
   keyOfMoment,
-  mustAgree,
+  requireApproval,
   type Node,
   pageOf,
   type RawBuilder,
   Scope,
-  sentAgain,
-  type Sentence,
+  checkIdempotency,
+  type LocalizedText,
   type Services,
   sql,
 } from '#platform'
@@ -64,7 +64,7 @@ function planOf(of: Case): Promise<Plan> {
 }
 
 /** What holds for every document. */
-function checkDates(document: Document, today: string): Sentence[] {
+function checkDates(document: Document, today: string): LocalizedText[] {
   return present(
     document.effectiveOn > today && {
       zh: `生效日期${document.effectiveOn}还没有到，请在当天或之后录入。`,
@@ -100,7 +100,7 @@ function refuseBlocked({ blockers }: Plan): void {
 }
 
 /** One document may decide several changes; another document with its number is a mistake, which only people can tell. */
-async function usedBefore(ctx: Context, documentNo: string): Promise<Sentence | undefined> {
+async function usedBefore(ctx: Context, documentNo: string): Promise<LocalizedText | undefined> {
   const rows = await ctx.query(sql<{ name: string; day: string }>`
     select c.organisation_name as name, c.effective_on as day from organisations.change c join organisations.organisation o on o.id = c.organisation_id
     where c.document_no = ${documentNo} and ${ctx.scope.covers(sql`o.path`)} order by c.at desc limit 3`)
@@ -151,14 +151,14 @@ export async function carryOut(
   const contentHash = hashOf([node.id, document])
   const before = await ctx.find(sql<{ contentHash: Buffer }>`select content_hash from organisations.change where id = ${changeId}`)
   const recorded = () => ctx.get(sql<Recorded>`select ${recordColumns} from organisations.change c where c.id = ${changeId}`)
-  if (sentAgain(before, {}, { contentHash }) !== undefined) return recorded()
+  if (checkIdempotency(before, {}, { contentHash }) !== undefined) return recorded()
   const { organisation, plan } = await prepare(ctx, node, document)
   if (document.version !== undefined && document.version !== organisation.version) throw new DomainError('STALE_VERSION')
   refuseBlocked(plan)
   if (services !== undefined && takesTwo.includes(document.change.kind)) {
     const { id, path, county } = organisation
-    const effects = (language: keyof Sentence) => plan.effects.map((effect) => effect[language])
-    await mustAgree(ctx, services, {
+    const effects = (language: keyof LocalizedText) => plan.effects.map((effect) => effect[language])
+    await requireApproval(ctx, services, {
       operation: putChange,
       needs: 'agree:change',
       node: { id, path, county },
@@ -201,7 +201,7 @@ export async function list(
   // Each half by an index of its own: with “or” every document of the province would be read.
   const first = (condition: RawBuilder<boolean>) => sql`(
     select ${recordColumns}, ${keyOfMoment(sql`c.at`)} as key from organisations.change c join organisations.organisation o on o.id = c.organisation_id
-    where ${condition} and ${comesAfter(cursor, { at: sql`c.at`, id: sql`c.id` })} order by c.at desc, c.id desc limit ${limit + 1})`
+    where ${condition} and ${afterCursor(cursor, { at: sql`c.at`, id: sql`c.id` })} order by c.at desc, c.id desc limit ${limit + 1})`
   const rows = await ctx.query(sql<Recorded & { key: string }>`
     ${first(new Scope(path).covers(sql`o.path`))} union ${first(sql`c.other_id = ${id}`)} order by at desc, id desc limit ${limit + 1}`)
   return pageOf(rows, limit)

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { BodyOf } from '#contract/operation'
 import type { putBasics } from '#contract/directory/organisations'
 import { holds } from '#contract/roles'
-import { type Context, DomainError, type Node, relation, sql, wrong } from '#platform'
+import { type Context, DomainError, type Node, relation, sql, validationError } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { findAreaProblem } from './area.ts'
 import { lockTree } from './change.ts'
@@ -73,7 +73,7 @@ export async function applyCorrections(ctx: Context, corrections: readonly Corre
 
 /** @throws DomainError INVALID */
 async function checkArea(ctx: Context, organisation: Stored, code: string): Promise<void> {
-  const refuse = (zh: string, en: string) => wrong('INVALID', 'body.areaCode', zh, en)
+  const refuse = (zh: string, en: string) => validationError('INVALID', 'body.areaCode', zh, en)
   const isTop = organisation.parentId === null && holds(ctx.post.role, 'manage:installation')
   if (organisation.kind === 'GROUP')
     throw refuse('党小组的行政区划与所在党支部相同，请更正党支部的行政区划。', 'A group has the area of its branch; correct the branch.')
@@ -92,7 +92,12 @@ async function checkFounding(ctx: Context, id: string, day: string): Promise<voi
     select min(valid_to) as first_change from organisations.affiliation where organisation_id = ${id}`)
   const latest = firstChange === null ? dayOf(ctx.now) : addDays(firstChange, -1)
   if (day > latest)
-    throw wrong('INVALID', 'body.establishedOn', `成立日期不能晚于${latest}，请核对。`, `The founding date cannot be after ${latest}.`)
+    throw validationError(
+      'INVALID',
+      'body.establishedOn',
+      `成立日期不能晚于${latest}，请核对。`,
+      `The founding date cannot be after ${latest}.`,
+    )
 }
 
 /** Those below that have the organisation's area, and whose superiors up to it all have it too. */

@@ -6,7 +6,7 @@ import { renamed } from './affiliations.ts'
 import { namesOfMembers } from './hooks.ts'
 import { thresholds } from './findings.ts'
 import { kinds, nameOfKind } from './kinds.ts'
-import { type Case, type ChangeOf, type Plan, present, sameNameBeside, tell } from './plan.ts'
+import { type Case, type ChangeOf, type Plan, present, sameNameBeside, emitOrganisationEvent } from './plan.ts'
 import { fullName, tooEarly } from './structure.ts'
 import { findTerm, putTerm, type SeatHeld } from './terms.ts'
 
@@ -30,7 +30,11 @@ export async function rename({ ctx, organisation, document }: Case, change: Chan
       const named = { name, shortName, nameFull: fullName(name), ...spell(shortName) }
       await ctx.query(update('organisations.organisation', { id: organisation.id }, named))
       await renamed(ctx, organisation.id, document.effectiveOn)
-      tell(ctx, 'renamed', organisation, { oldName: organisation.shortName, newName: change.shortName, effectiveOn: document.effectiveOn })
+      emitOrganisationEvent(ctx, 'renamed', organisation, {
+        oldName: organisation.shortName,
+        newName: change.shortName,
+        effectiveOn: document.effectiveOn,
+      })
     },
   }
 }
@@ -66,7 +70,11 @@ export async function except({ ctx, organisation, document }: Case, change: Chan
       const exception = { organisationId: organisation.id, ruleId, documentNo, reason, fromDay, untilDay }
       await ctx.query(put('organisations.exception', ['organisationId', 'ruleId'], exception))
       await ctx.query(sql`update organisations.organisation set version = version + 1 where id = ${organisation.id}`)
-      tell(ctx, 'excepted', organisation, { ruleId: change.ruleId, until: change.until, effectiveOn: document.effectiveOn })
+      emitOrganisationEvent(ctx, 'excepted', organisation, {
+        ruleId: change.ruleId,
+        until: change.until,
+        effectiveOn: document.effectiveOn,
+      })
     },
   }
 }
@@ -141,7 +149,7 @@ export async function setTerm({ ctx, organisation, document, today }: Case, chan
     async apply() {
       await putTerm(ctx, organisation.id, term, document.effectiveOn)
       await ctx.query(sql`update organisations.organisation set version = version + 1 where id = ${organisation.id}`)
-      tell(ctx, 'termSet', organisation, {
+      emitOrganisationEvent(ctx, 'termSet', organisation, {
         seq: term.seq,
         startOn: term.startOn,
         endOn: term.extendedTo ?? term.nominalEndOn,

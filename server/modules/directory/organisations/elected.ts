@@ -1,5 +1,5 @@
 /** Who elects, and a term that comes from an election on the platform. */
-import type { Context, Node, Sentence, Services } from '#platform'
+import type { Context, Node, LocalizedText, Services } from '#platform'
 import { dayOf } from '#rules'
 import { put } from './change.ts'
 import { type Kind, kinds, nameOfKind } from './kinds.ts'
@@ -8,7 +8,7 @@ import { giveOffice, seatGuests } from './seated.ts'
 import { findTerm, putTerm, type TermHeld } from './terms.ts'
 
 /** Why no election by the members is held here; undefined where one is. Source: 基层组织选举工作条例 2, traps 10 and 19. */
-export function whyNoElection({ kind, name, ended }: Node): Sentence | undefined {
+export function whyNoElection({ kind, name, ended }: Node): LocalizedText | undefined {
   if (ended) return endedAlready(name)
   if (!(kind in kinds))
     return {

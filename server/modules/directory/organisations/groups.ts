@@ -1,5 +1,5 @@
 /** 党小组: set up, renamed and ended by the branch it belongs to. */
-import { type Context, DomainError, type Node, sql, wrong } from '#platform'
+import { type Context, DomainError, type Node, sql, validationError } from '#platform'
 import { decide } from './change.ts'
 import { findNode } from './nodes.ts'
 import { getStored } from './read.ts'
@@ -21,7 +21,7 @@ export async function mustBeGroup(ctx: Context, branch: Pick<Node, 'id'>, groupI
   const group = await findNode(ctx, groupId)
   if (group?.kind === 'GROUP' && group.parentId === branch.id) return
   const en = 'This is not a group of the branch; choose one from the list.'
-  throw wrong('INVALID', 'body.groupId', '这不是本支部的党小组，请从列表中选择。', en)
+  throw validationError('INVALID', 'body.groupId', '这不是本支部的党小组，请从列表中选择。', en)
 }
 
 /** Founds a group of this branch under this id, or gives it another name. @throws DomainError ID_TAKEN, INVALID, CHANGE_NOT_POSSIBLE */
@@ -31,7 +31,7 @@ export async function nameGroup(ctx: Context, branch: Node, id: string, name: st
   if (known?.name === name) return
   const groups = await groupsOf(ctx, branch.id)
   if (groups.some((group) => group.id !== id && group.name === name))
-    throw wrong('INVALID', 'body.name', '支部已经有这个名称的党小组', 'the branch has a group of this name')
+    throw validationError('INVALID', 'body.name', '支部已经有这个名称的党小组', 'the branch has a group of this name')
   if (known !== undefined) return decide(ctx, known, { kind: 'RENAME', name, shortName: name })
   const { sector } = await getStored(ctx, branch.id)
   const to = { parentId: branch.id, name, shortName: name, organisationKind: 'GROUP', sector } as const

@@ -1,5 +1,5 @@
 /** What organisations ask of the modules after them, which they may not import: those hand it down (`Module.provides`). */
-import { type Context, type RawBuilder, type Scope, type Sentence, sql } from '#platform'
+import { type Context, type RawBuilder, type Scope, type LocalizedText, sql } from '#platform'
 import { type Kind, kinds } from './kinds.ts'
 import { isWithin } from './paths.ts'
 
@@ -29,8 +29,8 @@ export function provideMemberNames(provided: Names): void {
 
 /** What still goes on at an organisation that is to end: what becomes of it, and what has to be finished first. */
 export interface OpenWork {
-  effects: Sentence[]
-  blockers: Sentence[]
+  effects: LocalizedText[]
+  blockers: LocalizedText[]
 }
 
 /** @param isMerged another organisation goes on with its affairs */

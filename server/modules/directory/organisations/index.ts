@@ -18,7 +18,7 @@ export { findGoLiveDay, setGoLiveDay } from './goLive.ts'
 export { pathUnder, superiorPaths } from './paths.ts'
 export { demoId } from './demo/data.ts'
 export { type Kind, misplaced } from './kinds.ts'
-export { findNode, findNodes, listNodes, nameOf, namesOf, superiorsOf, trailBetween, trailOf } from './nodes.ts'
+export { findNode, findNodes, listNodes, nameOf, namesOf, superiorsOf, trailBetween, ancestorsOf } from './nodes.ts'
 export { branchesOf, directlyBelow, everBelow, livingWithin, organisationsOf, placesOf, stoodBelow } from './places.ts'
 export { getStored as getOrganisation } from './read.ts'
 export { endGroup, groupsOf, leadGroup, mustBeGroup, nameGroup } from './groups.ts'
@@ -29,7 +29,7 @@ export { factsAfter, factsOf, type OrganisationFacts } from './facts.ts'
 export { type Elected, provideOffices, seatGuests } from './seated.ts'
 export { search as searchOrganisations } from './search.ts'
 export { assertTopOrganisation, isTopAdministrator } from './top.ts'
-export { another, isSeated, type Other, whoElse } from './alternateApprovers.ts'
+export { another, isSeated, type Other, listAlternateApprovers } from './alternateApprovers.ts'
 export { endSeats, findTerm, rolesOf, type SeatHeld, seatsOf, setSeats, type TermHeld, termYears } from './terms.ts'
 
 export const organisations: Module = {
@@ -39,3 +39,4 @@ export const organisations: Module = {
   measures,
   seed,
 }
+export * from './deprecated.ts'

@@ -6,7 +6,7 @@ import { Particulars } from '#contract/directory/particulars'
 import { AreaCode, County, Day, Id } from '#contract/schemas'
 import { type Context, insert, put, sql } from '#platform'
 import { segmentOf } from './paths.ts'
-import { tell } from './plan.ts'
+import { emitOrganisationEvent } from './plan.ts'
 
 const place = {
   parentId: Id.nullable(),
@@ -80,5 +80,5 @@ export async function keepCopy(ctx: Context, id: string, { affiliations, terms, 
   ])
   // What the intranet keeps below it follows, as after a document.
   const oldPath = known.find((one) => one.id === id)?.path ?? copy.path
-  if (oldPath !== copy.path) tell(ctx, 'moved', { id, ...copy }, { oldPath, newPath: copy.path })
+  if (oldPath !== copy.path) emitOrganisationEvent(ctx, 'moved', { id, ...copy }, { oldPath, newPath: copy.path })
 }

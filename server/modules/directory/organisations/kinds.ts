@@ -1,6 +1,6 @@
 /** Kinds of organisations: what each may stand under and whether members belong to it directly (domain: organisation types). */
 import { organisationKinds } from '#contract/directory/organisations'
-import type { Sentence } from '#platform'
+import type { LocalizedText } from '#platform'
 import { within } from '#rules'
 
 export type Kind = (typeof organisationKinds)[number]
@@ -35,10 +35,10 @@ export const kinds: Record<Kind, KindOf> = {
   },
 }
 
-export const nameOfKind = (kind: Kind): Sentence => within(organisationKinds.words[kind])
+export const nameOfKind = (kind: Kind): LocalizedText => within(organisationKinds.words[kind])
 
 /** The reason why this kind cannot stand under that one, or undefined when it can. */
-export function misplaced(kind: Kind, superior: Kind): Sentence | undefined {
+export function misplaced(kind: Kind, superior: Kind): LocalizedText | undefined {
   if (kinds[kind].under.includes(superior)) return undefined
   const [own, above] = [nameOfKind(kind), nameOfKind(superior)]
   return {

@@ -1,11 +1,21 @@
 /** Changes by which members come to another organisation: merging and splitting. The members themselves follow the events. */
-import type { Context, Sentence } from '#platform'
+import type { Context, LocalizedText } from '#platform'
 import { addOrganisations } from './add.ts'
 import { countAbove, end, latestBeginning } from './affiliations.ts'
 import { countMembers, namesOfMembers } from './hooks.ts'
 import { kinds } from './kinds.ts'
 import { pathUnder } from './paths.ts'
-import { type Case, type ChangeOf, endedAlready, getOther, type Plan, present, sameNameBeside, refuseTaken, tell } from './plan.ts'
+import {
+  type Case,
+  type ChangeOf,
+  endedAlready,
+  getOther,
+  type Plan,
+  present,
+  sameNameBeside,
+  refuseTaken,
+  emitOrganisationEvent,
+} from './plan.ts'
 import type { Stored } from './rows.ts'
 import { fullName, hasChildren, tooEarly } from './structure.ts'
 import { seatsOf } from './terms.ts'
@@ -56,13 +66,13 @@ export async function merge({ ctx, organisation, document }: Case, change: Chang
     async apply() {
       const { effectiveOn } = document
       await end(ctx, organisation.id, organisation.path, effectiveOn)
-      tell(ctx, 'merged', organisation, { into: into.id, intoPath: into.path, oldPath: organisation.path, effectiveOn })
+      emitOrganisationEvent(ctx, 'merged', organisation, { into: into.id, intoPath: into.path, oldPath: organisation.path, effectiveOn })
     },
   }
 }
 
 /** Whoever goes leaves the seat in the committee they go from; without a secretary the branch has to elect. */
-async function leavesSeats(ctx: Context, { id, shortName }: Stored, memberIds: readonly string[]): Promise<Sentence[]> {
+async function leavesSeats(ctx: Context, { id, shortName }: Stored, memberIds: readonly string[]): Promise<LocalizedText[]> {
   const seats = (await seatsOf(ctx, [id])).filter(({ memberId }) => memberIds.includes(memberId))
   if (seats.length === 0) return []
   const mustElect = seats.some(({ role }) => role === '书记')
@@ -112,8 +122,13 @@ export async function split({ ctx, organisation, document }: Case, change: Chang
       const named = { id, name, nameFull: fullName(name), shortName, path, establishedOn: effectiveOn }
       await addOrganisations(ctx, [{ ...named, kind, sector, unitSituation, units, parentId, county, areaCode, particulars }])
       await countAbove(ctx, path, 1, 1)
-      tell(ctx, 'created', { id, county, path }, { newPath: path, parentId, kind, sector, effectiveOn, from: organisation.id })
-      tell(ctx, 'split', organisation, { newId: id, newPath: path, memberIds: ids, effectiveOn })
+      emitOrganisationEvent(
+        ctx,
+        'created',
+        { id, county, path },
+        { newPath: path, parentId, kind, sector, effectiveOn, from: organisation.id },
+      )
+      emitOrganisationEvent(ctx, 'split', organisation, { newId: id, newPath: path, memberIds: ids, effectiveOn })
     },
   }
 }

@@ -48,12 +48,12 @@ export async function superiorsOf(ctx: Context, paths: readonly string[], asOf?:
 }
 
 /** The superiors of one path, the highest first. */
-export const trailOf = (path: string, superiors: ReadonlyMap<string, Superior>): Superior[] =>
+export const ancestorsOf = (path: string, superiors: ReadonlyMap<string, Superior>): Superior[] =>
   superiorPaths(path).flatMap((above) => superiors.get(above) ?? [])
 
 /** In words, who stands between this node and a path below it. */
 export const trailBetween = (node: Pick<Node, 'path'>, path: string, superiors: ReadonlyMap<string, Superior>): string =>
-  trailOf(path, superiors)
+  ancestorsOf(path, superiors)
     .filter((superior) => superior.path.length > node.path.length)
     .map(({ name }) => name)
     .join(' › ')

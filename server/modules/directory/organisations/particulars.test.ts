@@ -6,20 +6,20 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getOrganisation } from '#contract/directory/organisations'
 import { particularFields, particulars, putParticulars } from '#contract/directory/particulars'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let params: { organisationId: string }
 
 beforeAll(async () => {
-  home = await openTestHouse()
-  secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
-  params = { organisationId: home.node('甲村党支部').id }
+  testApp = await createTestApp()
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
+  params = { organisationId: testApp.node('甲村党支部').id }
 })
 
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 const read = (person: Person) => person.call(getOrganisation, { params })
 
@@ -29,7 +29,7 @@ test.each(particulars)('%s is put right, and read by whom it is for', async (nam
   const { particulars: before, version } = await read(secretary)
   await secretary.call(putParticulars, { params, body: { [name]: said, version } })
   expect((await read(secretary)).particulars).toEqual({ ...before, [name]: said })
-  const member = await home.signIn('MEMBER', '甲村党支部')
+  const member = await testApp.signIn('MEMBER', '甲村党支部')
   expect((await read(member)).particulars[name]).toBe(open ? said : undefined)
 })
 
@@ -37,12 +37,12 @@ test('nobody writes over what they have not seen; the same again is no change, a
   const { version } = await read(secretary)
   const changed = await secretary.call(putParticulars, { params, body: { contactName: '李阿普', version } })
   expect(changed.version).toBe(version + 1)
-  const town = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  const town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
   expect(await town.refusal(putParticulars, { params, body: { contactName: '王秀英', version } })).toMatchObject({ code: 'STALE_VERSION' })
   expect(await town.call(putParticulars, { params, body: { contactName: '李阿普', version } })).toEqual(changed)
   const emptied = await town.call(putParticulars, { params, body: { contactName: ' ', version: changed.version } })
   expect(emptied.particulars).not.toHaveProperty('contactName')
-  const written = await home.inside((ctx) =>
+  const written = await testApp.inside((ctx) =>
     ctx.query(sql<{ account: string }>`
       select account_id as account from platform.audit where operation = 'organisations.organisation.corrected' and subject_id = ${params.organisationId} order by at`),
   )

@@ -1,7 +1,7 @@
 /** A change is planned first: what it does to whom and why it may not be done. The preview shows the plan, the decision carries it out. */
 import type { BodyOf } from '#contract/operation'
 import type { putChange } from '#contract/directory/organisations'
-import { type Context, DomainError, type Node, type Sentence, sql } from '#platform'
+import { type Context, DomainError, type Node, type LocalizedText, sql } from '#platform'
 import { allColumns, type Stored } from './rows.ts'
 
 export type Document = BodyOf<typeof putChange>
@@ -11,9 +11,9 @@ export type ChangeOf<K extends Document['change']['kind']> = Extract<Document['c
 
 export interface Plan {
   /** What will be different. */
-  effects: Sentence[]
+  effects: LocalizedText[]
   /** Why it cannot be done; empty when it can. */
-  blockers: Sentence[]
+  blockers: LocalizedText[]
   /** One unless told. */
   organisationsAffected?: number
   /** None unless told. */
@@ -47,16 +47,21 @@ export async function refuseTaken(ctx: Context, id: string, path: string): Promi
 }
 
 /** Keeps those that are there. */
-export const present = (...sentences: (Sentence | false | undefined)[]): Sentence[] =>
-  sentences.filter((s): s is Sentence => s !== undefined && s !== false)
+export const present = (...sentences: (LocalizedText | false | undefined)[]): LocalizedText[] =>
+  sentences.filter((s): s is LocalizedText => s !== undefined && s !== false)
 
-export const endedAlready = (name: string): Sentence => ({
+export const endedAlready = (name: string): LocalizedText => ({
   zh: `${name}已经撤销，不能再调整。`,
   en: `${name} has been dissolved and cannot be changed.`,
 })
 
 /** Somebody beside it is called so already: nobody could tell the two apart. @param id of whoever is to bear the name */
-export async function sameNameBeside(ctx: Context, parentId: string | null, id: string, shortName: string): Promise<Sentence | undefined> {
+export async function sameNameBeside(
+  ctx: Context,
+  parentId: string | null,
+  id: string,
+  shortName: string,
+): Promise<LocalizedText | undefined> {
   const same = await ctx.find(sql`
     select from organisations.organisation where parent_id = ${parentId} and id <> ${id} and short_name = ${shortName} and dissolved_on is null`)
   return same === undefined
@@ -68,6 +73,11 @@ export async function sameNameBeside(ctx: Context, parentId: string | null, id: 
 }
 
 /** Emits what happened to this organisation; the audit has the document. */
-export function tell(ctx: Context, what: string, { id, county, path }: Pick<Node, 'id' | 'county' | 'path'>, data: object): void {
+export function emitOrganisationEvent(
+  ctx: Context,
+  what: string,
+  { id, county, path }: Pick<Node, 'id' | 'county' | 'path'>,
+  data: object,
+): void {
   ctx.emit({ type: `organisations.organisation.${what}`, county, nodeId: id, path, subjectId: id, data: { ...data } })
 }

@@ -5,7 +5,7 @@ import { type Context, type Node, sql } from '#platform'
 import { dayOf } from '#rules'
 import { exceptionsOn, headcountOf, judge } from './findings.ts'
 import type { Kind } from './kinds.ts'
-import { superiorsOf, trailOf } from './nodes.ts'
+import { superiorsOf, ancestorsOf } from './nodes.ts'
 import { shownTo } from './particulars.ts'
 import { superiorPathsOf } from './paths.ts'
 import { allColumns, asListed, type OrganisationRow, rowColumns, type Stored } from './rows.ts'
@@ -72,7 +72,7 @@ async function getPast(ctx: Context, id: string, day: string): Promise<Whole> {
         where o.id = ${id}) o) o`),
     findTerm(ctx, id, day),
   ])
-  const superiors = trailOf(path, await superiorsOf(ctx, [path], day))
+  const superiors = ancestorsOf(path, await superiorsOf(ctx, [path], day))
   return { ...organisation, term, trail: superiors.map(({ id: superiorId, name, kind }) => ({ id: superiorId, name, kind })), findings: [] }
 }
 

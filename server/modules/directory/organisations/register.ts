@@ -1,7 +1,7 @@
 /** The opening balance: organisations that existed before the platform are registered in bulk, and removed again while they are unused. */
 import { type Context, insert, relation, sql } from '#platform'
 import { addOrganisations, type NewOrganisation, recountAll } from './add.ts'
-import { tell } from './plan.ts'
+import { emitOrganisationEvent } from './plan.ts'
 import type { Stored } from './rows.ts'
 
 export interface OpeningTerm {
@@ -16,7 +16,7 @@ export async function registerOrganisations(ctx: Context, rows: readonly NewOrga
   if (rows.length === 0) return
   await addOrganisations(ctx, rows)
   await recountAll(ctx)
-  for (const row of rows) tell(ctx, 'registered', row, {})
+  for (const row of rows) emitOrganisationEvent(ctx, 'registered', row, {})
 }
 
 /** The latest term of each of these organisations that has one, by organisation id. */
@@ -69,6 +69,6 @@ export async function removeUnused(ctx: Context, organisations: readonly Stored[
   await ctx.query(sql`delete from organisations.affiliation where organisation_id in ${gone}`)
   await ctx.query(sql`delete from organisations.organisation where id in ${gone}`)
   await recountAll(ctx)
-  for (const organisation of removed) tell(ctx, 'removed', organisation, {})
+  for (const organisation of removed) emitOrganisationEvent(ctx, 'removed', organisation, {})
   return new Set(removed.map(({ id }) => id))
 }

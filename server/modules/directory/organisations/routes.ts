@@ -1,6 +1,6 @@
 import * as contract from '#contract/directory/organisations'
 import { putParticulars } from '#contract/directory/particulars'
-import { handle, type Handled, type Services } from '#platform'
+import { handle, type RouteHandler, type Services } from '#platform'
 import * as change from './change.ts'
 import { correctBasics } from './correct.ts'
 import { findGoLiveDay, setGoLiveDay } from './goLive.ts'
@@ -10,7 +10,7 @@ import { search } from './search.ts'
 import { giveOffice, seatGuests } from './seated.ts'
 import { assertTopOrganisation } from './top.ts'
 
-export function routes(services: Services): Handled[] {
+export function routes(services: Services): RouteHandler[] {
   return [
     handle(contract.getOrganisation, (ctx, { node, query }) => get(ctx, node, query.asOf)),
     handle(contract.listChildOrganisations, async (ctx, { node, query }) => ({ items: await listChildren(ctx, node.id, query.asOf) })),

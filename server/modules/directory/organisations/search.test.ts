@@ -1,18 +1,18 @@
 /** Given the demo: what people type, and what they find inside their scope. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { areas, spell } from '#modules/directory/areas'
-import { house, type TestHouse } from '#test-app'
+import { createTestDatabase, type TestDatabase } from '#test-app'
 import { type Context, openPool, type Pool, Scope, type Services, sql, transact } from '#platform'
 import { demoId } from './demo/data.ts'
 import { organisations } from './index.ts'
 import { findNode } from './nodes.ts'
 import { search } from './search.ts'
 
-let place: TestHouse
+let place: TestDatabase
 let pool: Pool
 
 beforeAll(async () => {
-  place = await house()
+  place = await createTestDatabase()
   pool = openPool(place.url, 'jobs', 4)
   // Neither seed asks the platform for anything.
   const services = {} as Services

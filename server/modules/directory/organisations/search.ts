@@ -6,8 +6,8 @@
 import type { QueryOf } from '#contract/operation'
 import type { searchOrganisations } from '#contract/directory/organisations'
 import { spell } from '#modules/directory/areas'
-import { contains, type Context, DomainError, pageBy, type RawBuilder, Scope, sql, wrongCursor } from '#platform'
-import { findNode, superiorsOf, trailOf } from './nodes.ts'
+import { contains, type Context, DomainError, pageBy, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
+import { findNode, superiorsOf, ancestorsOf } from './nodes.ts'
 import { branchKinds } from './places.ts'
 import { type OrganisationRow, rowColumns } from './rows.ts'
 
@@ -30,7 +30,7 @@ function decode(cursor: string | undefined): Cursor {
   if (cursor === undefined) return start
   const [name = '', after = ''] = /^(\w+):((?:[0-9a-z]+\/)*)$/.exec(Buffer.from(cursor, 'base64url').toString())?.slice(1) ?? []
   const part = parts.find((one) => one === name)
-  if (part === undefined) throw wrongCursor()
+  if (part === undefined) throw invalidCursor()
   return { part, after }
 }
 
@@ -80,7 +80,7 @@ export async function search(ctx: Context, within: Scope, query: Query) {
     ctx,
     items.map((row) => row.path),
   )
-  const trail = (path: string) => trailOf(path, superiors).map(({ name }) => name)
+  const trail = (path: string) => ancestorsOf(path, superiors).map(({ name }) => name)
   return { items: items.map(({ path, part: _part, ...row }) => ({ ...row, trail: trail(path).join(' › ') })), next }
 }
 

@@ -1,5 +1,5 @@
 /** Changes of the tree: founding, moving and dissolving an organisation. */
-import { type Context, type Sentence, sql } from '#platform'
+import { type Context, type LocalizedText, sql } from '#platform'
 import { cite } from '#rules'
 import { areaNames } from '#modules/directory/areas'
 import { addOrganisations } from './add.ts'
@@ -10,7 +10,17 @@ import { toFounding } from './founding.ts'
 import { misplaced } from './kinds.ts'
 import { known } from './particulars.ts'
 import { pathUnder } from './paths.ts'
-import { type Case, type ChangeOf, endedAlready, getOther, type Plan, present, sameNameBeside, refuseTaken, tell } from './plan.ts'
+import {
+  type Case,
+  type ChangeOf,
+  endedAlready,
+  getOther,
+  type Plan,
+  present,
+  sameNameBeside,
+  refuseTaken,
+  emitOrganisationEvent,
+} from './plan.ts'
 
 /** 成立: a new organisation under a superior inside the caller's scope. */
 export async function create({ ctx, document }: Case, change: ChangeOf<'CREATE'>): Promise<Plan> {
@@ -71,14 +81,20 @@ export async function create({ ctx, document }: Case, change: ChangeOf<'CREATE'>
       await countAbove(ctx, path, 1, 1)
       const { effectiveOn } = document
       const made = { id: newId, county, path }
-      tell(ctx, isNew ? 'created' : 'registered', made, { newPath: path, parentId: superior.id, kind, sector, effectiveOn })
+      emitOrganisationEvent(ctx, isNew ? 'created' : 'registered', made, {
+        newPath: path,
+        parentId: superior.id,
+        kind,
+        sector,
+        effectiveOn,
+      })
     },
   }
 }
 
 /** 流动党员党组织 are approved by a committee of a county or above, whose department writes the document. Source: ORG-FLOAT-ORG. */
 const approvesFloating = ({ caller }: Context): boolean => caller.post?.role === 'ORG_DEPARTMENT'
-const needsCounty = (): Sentence => {
+const needsCounty = (): LocalizedText => {
   const { zh, en } = cite('ORG-FLOAT-ORG')
   return {
     zh: `流动党员党组织须经县级以上党委批准，请县委组织部办理。${zh}`,
@@ -86,7 +102,7 @@ const needsCounty = (): Sentence => {
   }
 }
 
-const beforeSuperior = (day: string, superior: { shortName: string; establishedOn: string }): Sentence | undefined =>
+const beforeSuperior = (day: string, superior: { shortName: string; establishedOn: string }): LocalizedText | undefined =>
   day >= superior.establishedOn
     ? undefined
     : {
@@ -153,13 +169,13 @@ export async function move({ ctx, organisation, document }: Case, change: Change
       await countAbove(ctx, newPath, moved, 1)
       const [oldParentId, newParentId] = [organisation.parentId, superior.id]
       const { effectiveOn } = document
-      tell(ctx, 'moved', { ...organisation, path: newPath }, { oldPath, newPath, oldParentId, newParentId, effectiveOn })
+      emitOrganisationEvent(ctx, 'moved', { ...organisation, path: newPath }, { oldPath, newPath, oldParentId, newParentId, effectiveOn })
     },
   }
 }
 
 /** Nothing may take effect before what is already on record. */
-export const tooEarly = (day: string, latest: string): Sentence | undefined =>
+export const tooEarly = (day: string, latest: string): LocalizedText | undefined =>
   day >= latest
     ? undefined
     : {
@@ -167,7 +183,7 @@ export const tooEarly = (day: string, latest: string): Sentence | undefined =>
         en: `There are records in effect from ${latest}; the change cannot take effect earlier.`,
       }
 
-export const hasChildren = (organisation: { shortName: string; children: number }): Sentence | undefined =>
+export const hasChildren = (organisation: { shortName: string; children: number }): LocalizedText | undefined =>
   organisation.children === 0
     ? undefined
     : {
@@ -197,7 +213,7 @@ export async function dissolve({ ctx, organisation, document }: Case): Promise<P
     membersAffected: members.all,
     async apply() {
       await end(ctx, organisation.id, organisation.path, document.effectiveOn)
-      tell(ctx, 'dissolved', organisation, { oldPath: organisation.path, effectiveOn: document.effectiveOn })
+      emitOrganisationEvent(ctx, 'dissolved', organisation, { oldPath: organisation.path, effectiveOn: document.effectiveOn })
     },
   }
 }

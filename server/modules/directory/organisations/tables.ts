@@ -1,7 +1,7 @@
 import { changeKinds, datePrecisions, organisationKinds, sectors, unitSituations } from '#contract/directory/organisations'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   {
     table: 'organisations.organisation',
     master: 'extranet',

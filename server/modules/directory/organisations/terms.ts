@@ -2,16 +2,16 @@
 import type { z } from 'zod'
 import type { Seat, sectors, Term } from '#contract/directory/organisations'
 import { type Context, endPosts, type Node, put, type RawBuilder, relation, sql } from '#platform'
-import { addDays, dayOf, rule, type When } from '#rules'
+import { addDays, dayOf, rule, type RuleContext } from '#rules'
 import type { Kind } from './kinds.ts'
 import { superiorPaths } from './paths.ts'
-import { tell } from './plan.ts'
+import { emitOrganisationEvent } from './plan.ts'
 
 export type SeatHeld = z.output<typeof Seat>
 export type TermHeld = z.output<typeof Term>
 
 /** Years of a term, as the rules say: villages and communities alike, otherwise by kind. */
-export function termYears(kind: Kind, sector: (typeof sectors)[number], when: When): number {
+export function termYears(kind: Kind, sector: (typeof sectors)[number], when: RuleContext): number {
   const branches: readonly Kind[] = ['GENERAL_BRANCH', 'BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
   const village = sector === 'RURAL' || sector === 'COMMUNITY'
   return Number(
@@ -52,7 +52,7 @@ export async function endSeats(ctx: Context, memberIds: readonly string[], from:
       update organisations.term set seats = ${JSON.stringify(kept)}::jsonb where organisation_id = ${organisation.id} and seq = ${seq}`)
     // A committee's members are its guests.
     await endPosts(ctx, memberIds, { roles: ['GUEST'], nodeId: organisation.id })
-    tell(ctx, 'seatsEnded', organisation, { effectiveOn: day })
+    emitOrganisationEvent(ctx, 'seatsEnded', organisation, { effectiveOn: day })
   }
 }
 

@@ -1,6 +1,6 @@
 /** Default values without a verified source: which of them wait for the operator, and confirming them. */
 import { assertTopOrganisation } from '#modules/directory/organisations'
-import { type Context, insert, type Node, sql, wrong } from '#platform'
+import { type Context, insert, type Node, sql, validationError } from '#platform'
 import { defaultReason, findRule, fingerprintOf, rule, type Rule, rulesOfProvince } from '#rules'
 import { getProvince } from './region.ts'
 
@@ -37,7 +37,7 @@ export async function confirmDefaults(ctx: Context, node: Node, ruleIds: readonl
   const rows = ruleIds.map((ruleId, index) => {
     const general = findRule(ruleId)
     if (general === undefined || defaultReason(general) === undefined) {
-      throw wrong(
+      throw validationError(
         'INVALID',
         `body.ruleIds.${index}`,
         `${ruleId}不是待确认的默认值，请刷新页面后重新选择。`,

@@ -1,7 +1,17 @@
 /** Laying down how a rule reads in an area, and listing all rules as they read there. */
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/directory/provisions'
-import { cannot, type Context, hashOf, mustAgree, type Node, refuseMisfit, sentAgain, type Services, sql } from '#platform'
+import {
+  domainError,
+  type Context,
+  hashOf,
+  requireApproval,
+  type Node,
+  assertNoViolation,
+  checkIdempotency,
+  type Services,
+  sql,
+} from '#platform'
 import {
   citationIn,
   dayOf,
@@ -59,7 +69,7 @@ export async function listProvisions(ctx: Context, at: string): Promise<ReturnsO
 /** @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, AGREEMENT_NEEDED */
 export async function putProvision(ctx: Context, services: Services, node: Node, id: string, input: Input): Promise<Stored> {
   if (node.kind !== 'LOCAL_COMMITTEE' && node.parentId !== null) {
-    throw cannot(
+    throw domainError(
       'KIND_NOT_APPLICABLE',
       '规则由省、市、县统一规定，请由县委以上组织部办理。',
       'Rules are laid down for a whole county, prefecture or province, by its organisation department.',
@@ -68,10 +78,10 @@ export async function putProvision(ctx: Context, services: Services, node: Node,
   const hash = hashOf([node.id, input])
   const before = await ctx.find(sql<{ hash: Buffer }>`select content_hash as hash from provisions.provision where id = ${id}`)
   const provision: Stored = { id, at: node.county, ...input }
-  if (sentAgain(before, {}, { hash }) !== undefined) return provision
-  refuseMisfit(provisionAmiss({ ...input, at: node.county }, dayOf(ctx.now)))
+  if (checkIdempotency(before, {}, { hash }) !== undefined) return provision
+  assertNoViolation(provisionAmiss({ ...input, at: node.county }, dayOf(ctx.now)))
   const { ruleId, from, params, source, article } = input
-  await mustAgree(ctx, services, {
+  await requireApproval(ctx, services, {
     operation: contract.putProvision,
     needs: 'agree:change',
     node,

@@ -5,27 +5,27 @@ import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { listDuties } from '#contract/party-life/duties'
 import type { BodyIn } from '#contract/operation'
 import { getRule, listProvisions, listRules, putProvision } from '#contract/directory/provisions'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { addDays, addMonths, dayOf } from '#rules'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let county: Person
 let province: Person
 let from: string
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await place.addMembers('甲村党支部', 3)
-  await place.addMembers('丙村党支部', 3)
-  county = await place.signIn('ORG_DEPARTMENT', '甲县委')
-  province = await place.signIn('ORG_DEPARTMENT', '省委')
+  testApp = await createTestApp()
+  await testApp.addMembers('甲村党支部', 3)
+  await testApp.addMembers('丙村党支部', 3)
+  county = await testApp.signIn('ORG_DEPARTMENT', '甲县委')
+  province = await testApp.signIn('ORG_DEPARTMENT', '省委')
   from = addMonths(`${dayOf(new Date()).slice(0, 7)}-01`, 1)
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const lay = (part: Partial<BodyIn<typeof putProvision>> = {}, provisionId = randomUUID(), at = '甲县委') => ({
-  params: { organisationId: place.node(at).id, provisionId },
+  params: { organisationId: testApp.node(at).id, provisionId },
   body: {
     ruleId: 'MEET-THEME',
     from,
@@ -37,13 +37,13 @@ const lay = (part: Partial<BodyIn<typeof putProvision>> = {}, provisionId = rand
 })
 
 test('a rule says what it asks and where it comes from', async () => {
-  expect(await place.stranger.call(getRule, { params: { ruleId: 'MEET-GENERAL' } })).toMatchObject({
+  expect(await testApp.stranger.call(getRule, { params: { ruleId: 'MEET-GENERAL' } })).toMatchObject({
     id: 'MEET-GENERAL',
     name: '支部党员大会一般每季度1次',
     citation: '《中国共产党支部工作条例（试行）》第十一条',
     params: { per: 'QUARTER', min: 1 },
   })
-  expect((await place.stranger.refusal(getRule, { params: { ruleId: 'MEET-NOTHING' } })).status).toBe(404)
+  expect((await testApp.stranger.refusal(getRule, { params: { ruleId: 'MEET-NOTHING' } })).status).toBe(404)
 })
 
 test('what is laid down is judged by from its day on, in its county only, and may be given back', async () => {
@@ -53,22 +53,22 @@ test('what is laid down is judged by from its day on, in its county only, and ma
   expect((await province.call(listAgreements)).others[0]?.about.zh).toBe(
     `甲县委自${from}起对“每月相对固定1天开展主题党日”另行规定：至少2（原为1）。依据：甲县组发〔2026〕9号`,
   )
-  expect(await agreed(province, () => county.call(putProvision, lay({}, id)))).toMatchObject({ id, at: '532530', from })
+  expect(await withApproval(province, () => county.call(putProvision, lay({}, id)))).toMatchObject({ id, at: '532530', from })
   expect(await county.call(putProvision, lay({}, id)), 'sent again').toMatchObject({ id })
 
   const here = async (name: string) => {
-    const { items } = await province.call(listRules, { params: { organisationId: place.node(name).id } })
+    const { items } = await province.call(listRules, { params: { organisationId: testApp.node(name).id } })
     return items.find((rule) => rule.id === 'MEET-THEME')
   }
   expect(await here('甲村党支部')).toMatchObject({ params: { min: 1 }, provisions: [{ id, from, byName: expect.any(String) as string }] })
   expect(await here('丙村党支部')).toMatchObject({ provisions: [] })
-  expect((await place.stranger.call(listProvisions, { query: { at: '532530' } })).items).toMatchObject([{ id }])
-  expect((await place.stranger.call(listProvisions, { query: { at: '530602' } })).items).toEqual([])
+  expect((await testApp.stranger.call(listProvisions, { query: { at: '532530' } })).items).toMatchObject([{ id }])
+  expect((await testApp.stranger.call(listProvisions, { query: { at: '530602' } })).items).toEqual([])
 
-  await place.passTime(new Date(`${addDays(from, 1)}T12:00:00+08:00`))
+  await testApp.passTime(new Date(`${addDays(from, 1)}T12:00:00+08:00`))
   const duties = async (name: string) => {
     const { items } = await province.call(listDuties, {
-      params: { organisationId: place.node(name).id },
+      params: { organisationId: testApp.node(name).id },
       query: { from: addMonths(from, -1), limit: 200 },
     })
     return items
@@ -90,7 +90,7 @@ test('what is laid down is judged by from its day on, in its county only, and ma
   // Was: two theme days were owed by the county's document, and the general one was named as their source.
   const owed = (await duties('甲村党支部')).find(({ ruleId, period }) => ruleId === 'MEET-THEME' && period === now)
   expect(owed?.citation).toBe('甲县组发〔2026〕9号第二条')
-  const read = (query: object) => place.stranger.call(getRule, { params: { ruleId: 'MEET-THEME' }, query })
+  const read = (query: object) => testApp.stranger.call(getRule, { params: { ruleId: 'MEET-THEME' }, query })
   expect(await read({ at: '532530' })).toMatchObject({ params: { min: 2 }, citation: '甲县组发〔2026〕9号第二条' })
   expect(await read({ at: '532530', on: addDays(from, -1) })).toMatchObject({ params: { min: 1 } })
   expect(await read({ version: (await read({ at: '532530' })).version })).toMatchObject({ params: { min: 2 } })
@@ -104,12 +104,12 @@ test('what is laid down at the same time holds together', async () => {
     'FLOW-ARRIVE': { days: 20 },
   }
   const later = addMonths(from, 3)
-  const [asks, agrees] = [await place.signIn('ORG_DEPARTMENT', '甲县委'), await place.signIn('ORG_DEPARTMENT', '省委')]
+  const [asks, agrees] = [await testApp.signIn('ORG_DEPARTMENT', '甲县委'), await testApp.signIn('ORG_DEPARTMENT', '省委')]
   for (const [ruleId, params] of Object.entries(rules)) await asks.refusal(putProvision, lay({ ruleId, params, from: later }))
   const { others } = await agrees.call(listAgreements)
   await Promise.all(others.map(({ id }) => agrees.call(decideAgreement, { params: { agreementId: id }, body: { agreed: true } })))
   const read = async (ruleId: string) =>
-    (await place.stranger.call(getRule, { params: { ruleId }, query: { at: '532530', on: later } })).params
+    (await testApp.stranger.call(getRule, { params: { ruleId }, query: { at: '532530', on: later } })).params
   await expect.poll(() => Promise.all(Object.keys(rules).map(read))).toEqual(Object.values(rules))
 })
 

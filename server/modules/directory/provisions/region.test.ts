@@ -5,31 +5,31 @@ import { putAreas } from '#modules/directory/areas'
 import { getPassTrust } from '#contract/party-life/passes'
 import { listProcedures } from '#contract/core/procedures'
 import { confirmDefaults, getRegion, getRule, listRules, putProvision } from '#contract/directory/provisions'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { openTrust } from '#pass'
 import { addDays, dayOf } from '#rules'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { countUnconfirmedDefaults } from './index.ts'
 
-let app: OpenTestHouse
+let testApp: TestApp
 let top: Person
 
 beforeAll(async () => {
-  app = await openTestHouse([
+  testApp = await createTestApp([
     { name: '教育工委', kind: 'GRASSROOTS_COMMITTEE', above: null, county: '500101' },
     { name: '学校党委', kind: 'GRASSROOTS_COMMITTEE', above: '教育工委', county: '500101' },
   ])
-  await app.inside((ctx) => putAreas(ctx, [], '50'))
-  top = await app.signIn('ORG_DEPARTMENT', '教育工委')
+  await testApp.inside((ctx) => putAreas(ctx, [], '50'))
+  top = await testApp.signIn('ORG_DEPARTMENT', '教育工委')
 })
-afterAll(() => app.close())
+afterAll(() => testApp.close())
 
-const at = (name = '教育工委') => ({ organisationId: app.node(name).id })
+const at = (name = '教育工委') => ({ organisationId: testApp.node(name).id })
 const rules = async () => new Map((await top.call(listRules, { params: at() })).items.map((rule) => [rule.id, rule]))
-const unconfirmed = () => app.inside((ctx) => countUnconfirmedDefaults(ctx, app.node('教育工委')))
+const unconfirmed = () => testApp.inside((ctx) => countUnconfirmedDefaults(ctx, testApp.node('教育工委')))
 
 test('a visitor reads the province and the served area, and a municipality lists its districts', async () => {
-  const { province, served, divisions } = await app.stranger.call(getRegion)
+  const { province, served, divisions } = await testApp.stranger.call(getRegion)
   expect(province).toEqual({ code: '50', name: '重庆市' })
   expect(served).toMatchObject({ code: '500101000000', name: '万州区' })
   expect(divisions).toHaveLength(38)
@@ -60,7 +60,7 @@ test('confirming a default, or setting an own value, takes it off the count', as
 
   const provision = { ruleId: 'FLOW-ARRIVE', from: addDays(dayOf(new Date()), 2), params: { days: 20 }, source: '教工委〔2026〕1号' }
   const params = { ...at(), provisionId: randomUUID() }
-  await agreed(await app.signIn('ORG_DEPARTMENT', '教育工委'), () => top.call(putProvision, { params, body: provision }))
+  await withApproval(await testApp.signIn('ORG_DEPARTMENT', '教育工委'), () => top.call(putProvision, { params, body: provision }))
   await expect.poll(unconfirmed).toBe(before - 3)
 })
 
@@ -71,14 +71,14 @@ test("Yunnan's talent programme is not offered", async () => {
 })
 
 test('passes are certified in the name of the own province', async () => {
-  const { rawPayload } = await app.house.app.inject({ url: getPassTrust.path })
+  const { rawPayload } = await testApp.app.http.inject({ url: getPassTrust.path })
   expect((await openTrust(rawPayload)).roots).toMatchObject([{ name: '重庆市', areaCode: '50' }])
 })
 
 test("Yunnan's rules are not listed, and are cited as a reference only", async () => {
   expect([...(await rules()).keys()].filter((id) => /^TALENT-|-YN$/.test(id))).toEqual([])
-  const restarted = await app.openBeside(app.dataDir)
-  const { citation } = await app.stranger.call(getRule, { params: { ruleId: 'EDU-PUSH-YN' } })
+  const restarted = await testApp.openBeside(testApp.dataDir)
+  const { citation } = await testApp.stranger.call(getRule, { params: { ruleId: 'EDU-PUSH-YN' } })
   await restarted.close()
   expect(citation).toBe('《云南省贯彻党员教育培训规划若干措施》（外省规定，仅供参考）')
 })

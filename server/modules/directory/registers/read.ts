@@ -2,7 +2,7 @@
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/directory/registers'
 import { placeName } from '#modules/directory/agencies'
-import { type Context, DomainError, isId, type Node, pageBy, type RawBuilder, Scope, sql, wrongCursor } from '#platform'
+import { type Context, DomainError, isId, type Node, pageBy, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
 import { findRegister } from '#procedures/definitions'
 
 export type Entry = ReturnsOf<typeof contract.putEntry>
@@ -27,7 +27,7 @@ async function listAmong(
   { q, ended, cursor, limit }: QueryOf<typeof contract.listEntries>,
 ) {
   // As the tree has them: each place with what it has, and shifts in the order of their days.
-  if (cursor !== undefined && !isId(cursor)) throw wrongCursor()
+  if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
   const order = (entry: string) =>
     sql`${sql.ref(`${entry}.path`)}, coalesce(${sql.ref(`${entry}.until_on`)}, 'infinity'), ${sql.ref(`${entry}.name`)}, ${sql.ref(`${entry}.id`)}`
   const last = sql`(select ${order('l')} from registers.entry l where l.latest and l.id = ${cursor})`

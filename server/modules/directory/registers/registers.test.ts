@@ -6,24 +6,24 @@ import { getAgency } from '#contract/directory/agencies'
 import { getRegisterBook } from '#contract/portal/papers'
 import { agencies, agencyId } from '#modules/directory/agencies'
 import { areas } from '#modules/directory/areas'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { answersIn, type Cell, inParts, versionHead } from '#procedures'
 import { findRegister } from '#procedures/definitions'
 import { fillOnce } from './stations.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let county: Person
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
-  county = await place.signIn('ORG_DEPARTMENT', '甲县委', { name: '陈建国' })
+  testApp = await createTestApp()
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
+  county = await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '陈建国' })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const room = (name: string, seats = 40) => ({ name, address: '村委会一楼', seats })
-const at = (name: string, register = 'rooms') => ({ organisationId: place.node(name).id, register })
+const at = (name: string, register = 'rooms') => ({ organisationId: testApp.node(name).id, register })
 const names = async (who: Person, name: string, query: object = {}) => {
   const { items, total } = await who.call(contract.listEntries, { params: at(name), query })
   expect(total).toBe(items.length)
@@ -91,16 +91,16 @@ test('a sheet is tried first, written down, found by pinyin, and taken back but 
 
 test('whoever scans the code beside an exhibit reads it without saying who they are; rooms are for those who work with them', async () => {
   const entryId = randomUUID()
-  const params = { organisationId: place.node('甲县委').id, register: 'exhibits', entryId }
+  const params = { organisationId: testApp.node('甲县委').id, register: 'exhibits', entryId }
   const answers = { name: '马背上的文件袋', place: '序厅', text: '一趟三天。' }
   await county.call(contract.putEntry, { params, body: { answers } })
   const read = { params: { register: 'exhibits', entryId } }
-  expect(await place.stranger.call(contract.getOpenEntry, read)).toMatchObject({ answers, organisationName: '甲县委' })
+  expect(await testApp.stranger.call(contract.getOpenEntry, read)).toMatchObject({ answers, organisationName: '甲县委' })
   const query = { of: params.organisationId }
-  expect((await place.stranger.call(contract.listOpenEntries, { params: { register: 'exhibits' }, query })).total).toBe(1)
-  expect((await place.stranger.refusal(contract.listOpenEntries, { params: { register: 'rooms' } })).status).toBe(404)
+  expect((await testApp.stranger.call(contract.listOpenEntries, { params: { register: 'exhibits' }, query })).total).toBe(1)
+  expect((await testApp.stranger.refusal(contract.listOpenEntries, { params: { register: 'rooms' } })).status).toBe(404)
   await county.call(contract.putEntry, { params, body: { answers, until: '2026-01-01', version: 0 } })
-  expect((await place.stranger.refusal(contract.getOpenEntry, read)).status, 'no longer there').toBe(404)
+  expect((await testApp.stranger.refusal(contract.getOpenEntry, read)).status, 'no longer there').toBe(404)
 })
 
 test('a sheet that was corrected and sent again is taken back whole', async () => {
@@ -182,18 +182,21 @@ test('a telephone is a number that can be rung', async () => {
 })
 
 test('what a station says of itself is an entry, corrected one by one or by sheet, and read by residents', async () => {
-  await place.inside(async (ctx) => {
-    await areas.seed?.(ctx, place.house.services)
-    await agencies.seed?.(ctx, place.house.services)
+  await testApp.inside(async (ctx) => {
+    await areas.seed?.(ctx, testApp.app.services)
+    await agencies.seed?.(ctx, testApp.app.services)
     await fillOnce(ctx)
   })
   const node = async (id: string) => {
-    const found = await place.inside((ctx) => place.house.services.hierarchy.find(ctx, id))
+    const found = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, id))
     if (found === undefined) throw new Error('no such agency')
     return found
   }
   const [government, town] = [agencyId('532530000000'), agencyId('532530102000')]
-  const [head, officer] = [await place.signIn('AGENCY_HEAD', await node(government)), await place.signIn('CASE_OFFICER', await node(town))]
+  const [head, officer] = [
+    await testApp.signIn('AGENCY_HEAD', await node(government)),
+    await testApp.signIn('CASE_OFFICER', await node(town)),
+  ]
   const params = { organisationId: town, register: 'stations', entryId: town }
   const { answers, version } = await officer.call(contract.getEntry, { params })
   expect(answers).toEqual({ name: '金水河镇便民服务中心' })
@@ -201,7 +204,7 @@ test('what a station says of itself is an entry, corrected one by one or by shee
   const correction = { params, body: { answers: card, version } }
   expect((await officer.refusal(contract.putEntry, correction)).status, 'only the head speaks for an office').toBe(403)
   await head.call(contract.putEntry, correction)
-  const read = (id: string) => place.stranger.call(getAgency, { params: { agencyId: id } })
+  const read = (id: string) => testApp.stranger.call(getAgency, { params: { agencyId: id } })
   expect(await read(town)).toMatchObject(card)
   const rows = ['金水河镇便民服务中心', '火星站'].map((name) => ({ unit: '', answers: { name, phone: '0873-5229999' } }))
   const sheet = {
@@ -227,7 +230,7 @@ test('what a station says of itself is an entry, corrected one by one or by shee
 })
 
 test('the party committees of province and county read the stations of their area, and change none', async () => {
-  const province = await place.signIn('ORG_DEPARTMENT', '省委')
+  const province = await testApp.signIn('ORG_DEPARTMENT', '省委')
   const total = async (who: Person, name: string, q: string) =>
     (await who.call(contract.listEntries, { params: at(name, 'stations'), query: { q, limit: 1 } })).total
   expect([await total(province, '省委', '便民服务站'), await total(province, '省委', '便民服务中心')]).toEqual([14_888, 1461])
@@ -241,7 +244,7 @@ test('the party committees of province and county read the stations of their are
 })
 
 test('a register that is not kept here is not there', async () => {
-  const officer = await place.signIn('RECORDER', '甲村党支部')
+  const officer = await testApp.signIn('RECORDER', '甲村党支部')
   expect((await officer.refusal(contract.listEntries, { params: at('甲村党支部', 'nothing'), query: {} })).status).toBe(404)
   expect((await officer.call(contract.listRegisters)).items.map(({ code }) => code)).toContain('rooms')
 })

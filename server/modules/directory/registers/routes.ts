@@ -2,7 +2,7 @@ import { agencyId, findPlaces } from '#modules/directory/agencies'
 import type { ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/directory/registers'
 import { holds, isAgency } from '#contract/roles'
-import { type Context, DomainError, handle, type Handled, type Node, Scope, type Services, sql } from '#platform'
+import { type Context, DomainError, handle, type RouteHandler, type Node, Scope, type Services, sql } from '#platform'
 import { findRegister, registers } from '#procedures/definitions'
 import { get, getOpen, list, listOpen } from './read.ts'
 import { put, putAll, undo } from './write.ts'
@@ -46,7 +46,7 @@ function openAt(code: string): string {
   return code
 }
 
-export const routes = (services: Services): Handled[] => [
+export const routes = (services: Services): RouteHandler[] => [
   handle(contract.listRegisters, () => Promise.resolve({ items: offered as ReturnsOf<typeof contract.listRegisters>['items'] })),
   handle(contract.listEntries, async (ctx, { node, params, query }) => {
     const { place, register } = await toRead(ctx, node, params.register)

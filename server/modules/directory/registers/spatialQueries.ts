@@ -1,6 +1,6 @@
 /** Entries on the ground: the grid in which a spot lies, and what a map shows of the registers. */
 import { prefixOf } from '#modules/directory/areas'
-import { type Context, type Node, type Sentence, sql } from '#platform'
+import { type Context, type Node, type LocalizedText, sql } from '#platform'
 import { isOutline, type Outline, type Spot } from '#procedures'
 import { current, inUse } from './read.ts'
 
@@ -11,7 +11,7 @@ const asPoint = (spot: Spot): string => `(${spot.map((degrees) => Math.round(deg
 export const asPolygon = (answer: unknown): string | null => (isOutline(answer) ? `(${answer.map(asPoint).join()})` : null)
 
 /** Why an entry of this register cannot be kept at this place; undefined when it can. */
-export const misplaced = (register: string, { kind }: Node): Sentence | undefined =>
+export const misplaced = (register: string, { kind }: Node): LocalizedText | undefined =>
   register === 'grids' && kind !== 'STATION'
     ? {
         zh: '网格登记在村（社区）的服务站：请在“治理 › 地图”里选到村再登记，或在表格的“所属单位”里写服务站。',

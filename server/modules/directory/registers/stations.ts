@@ -1,5 +1,5 @@
 /** The register of stations holds each agency of the tree, so that their telephones and hours are kept like everything else that exists. */
-import { type Context, inTurn, sql } from '#platform'
+import { type Context, advisoryLock, sql } from '#platform'
 import { findRegister } from '#procedures/definitions'
 import { write } from './write.ts'
 
@@ -21,7 +21,7 @@ type Before = NonNullable<Parameters<typeof write>[3][number]['before']>
 /** Adds missing entries, and writes a new version of those whose agency has been given another name or other contact data. */
 export async function syncStations(ctx: Context, agencyIds: readonly string[]): Promise<void> {
   await fillOnce(ctx)
-  await inTurn(ctx, `register ${code}`)
+  await advisoryLock(ctx, `register ${code}`)
   const stale = await ctx.query(sql<Before & { path: string; current: Before['answers'] }>`
     select e.county, e.id, e.version, e.organisation_id, e.name, e.answers, e.until_on as until, e.gone, e.batch_id, e.path, n.current
     from registers.entry e join agencies.agency g on g.id = e.id

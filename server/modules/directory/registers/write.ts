@@ -7,11 +7,22 @@ import { cut } from '#contract/characters'
 import { Day } from '#contract/schemas'
 import { spell } from '#modules/directory/areas'
 import { findPlacesNamed, sayOfAgencies } from '#modules/directory/agencies'
-import { type Context, DomainError, insert, inTurn, type Node, Scope, type Sentence, type Services, sql, wrong } from '#platform'
 import {
-  amiss,
+  type Context,
+  DomainError,
+  insert,
+  advisoryLock,
+  type Node,
+  Scope,
+  type LocalizedText,
+  type Services,
+  sql,
+  validationError,
+} from '#platform'
+import {
+  findViolation,
   type Answers,
-  type Carried,
+  type CompiledCondition,
   type Cell,
   cellOf,
   filled,
@@ -25,7 +36,7 @@ import { findRegister } from '#procedures/definitions'
 import { dayOf } from '#rules'
 import { asPolygon, misplaced } from './spatialQueries.ts'
 
-type Defined = Register<Carried>
+type Defined = Register<CompiledCondition>
 /** The platform keeps the names of places in mind. */
 type Forgetting = Pick<Services, 'forget'>
 type Row = BodyOf<typeof contract.putEntries>['rows'][number]
@@ -115,11 +126,11 @@ export async function write(
 const longestName = 60
 
 /** Whoever writes in a register waits for whoever is writing there: each then sees the newest version of every entry. */
-const writingOf = (ctx: Context, { code }: Defined) => inTurn(ctx, `register ${code}`)
+const writingOf = (ctx: Context, { code }: Defined) => advisoryLock(ctx, `register ${code}`)
 
 /** What is wrong with an entry, its name above all: it stands in lists and on signs. */
-function faultIn(ctx: Context, register: Defined, answers: Answers): ReturnType<typeof amiss> {
-  const fault = amiss(register.fields, answers, { today: dayOf(ctx.now) })
+function faultIn(ctx: Context, register: Defined, answers: Answers): ReturnType<typeof findViolation> {
+  const fault = findViolation(register.fields, answers, { today: dayOf(ctx.now) })
   const length = called(register, answers).length
   if (length > 0 && length <= longestName) return fault
   const sentence = { zh: `名称写 1 到 ${longestName} 个字`, en: `A name has 1 to ${longestName} characters` }
@@ -128,7 +139,7 @@ function faultIn(ctx: Context, register: Defined, answers: Answers): ReturnType<
 
 const answersOf = ({ fields }: Defined, answers: Answers, ctx: Context) => filled(fields, answers, dayOf(ctx.now))
 
-const nameTaken = (name: string, ended: boolean): Sentence =>
+const nameTaken = (name: string, ended: boolean): LocalizedText =>
   ended
     ? {
         zh: `以前有过“${name}”，已经停用。还是它就更正那一条，不是就换个名称，比如写上年份。`,
@@ -149,9 +160,9 @@ export async function put(
   body: BodyOf<typeof contract.putEntry>,
 ): Promise<void> {
   const elsewhere = misplaced(register.code, node)
-  if (elsewhere !== undefined) throw wrong('INVALID', 'params.organisationId', elsewhere.zh, elsewhere.en)
+  if (elsewhere !== undefined) throw validationError('INVALID', 'params.organisationId', elsewhere.zh, elsewhere.en)
   const fault = faultIn(ctx, register, body.answers)
-  if (fault !== undefined) throw wrong('INVALID', `body.answers.${fault.key}`, fault.sentence.zh, fault.sentence.en)
+  if (fault !== undefined) throw validationError('INVALID', `body.answers.${fault.key}`, fault.sentence.zh, fault.sentence.en)
   const answers = answersOf(register, body.answers, ctx)
   const name = called(register, answers)
   await writingOf(ctx, register)
@@ -169,7 +180,7 @@ export async function put(
   const other = rows.find((row) => row.id !== id)
   if (other !== undefined) {
     const { zh, en } = nameTaken(name, other.until !== null && other.until < dayOf(ctx.now))
-    throw wrong('INVALID', `body.answers.${nameField(register)}`, zh, en)
+    throw validationError('INVALID', `body.answers.${nameField(register)}`, zh, en)
   }
   await write(ctx, services, register, [{ id, place: node, answers, until: body.until, before }])
   ctx.happened('registers.entry.written', node, id, { person: null, data: { register: register.code } })

@@ -1,9 +1,19 @@
 /** What the steps of an appointment check, and what they write into the file. */
 import { accountsNear, addFact, endFact, factsOf, getFile, isNearAny, look } from '#modules/intranet/cadres'
-import { type Consequences, listedIn, type Whole } from '#modules/core/cases'
+import { type StepHooks, listedIn, type CaseDetail } from '#modules/core/cases'
 import { holds } from '#contract/roles'
 import { withdrawNotice } from '#modules/core/exchange'
-import { cannot, type Context, DomainError, hashOf, idOf, type Node, type Sentence, type Services, wrong } from '#platform'
+import {
+  domainError,
+  type Context,
+  DomainError,
+  hashOf,
+  idOf,
+  type Node,
+  type LocalizedText,
+  type Services,
+  validationError,
+} from '#platform'
 import type { Answers } from '#procedures'
 import { addDays, dayOf } from '#rules'
 import { decisionOn, findingsOf, onTrialUntil, recommendedUntil, type Votes } from '#rules/appointment'
@@ -12,7 +22,7 @@ import { lockPositions, runningFor } from './establishment.ts'
 import { daysOutside, publish } from './notice.ts'
 import { idIn, officeOf } from './people.ts'
 
-const together = (sentences: readonly Sentence[]): Sentence => ({
+const together = (sentences: readonly LocalizedText[]): LocalizedText => ({
   zh: sentences.map(({ zh }) => zh).join('；'),
   en: sentences.map(({ en }) => en).join('; '),
 })
@@ -28,7 +38,7 @@ function movedIn({ seats, now }: Board, motion: Answers) {
 function refuseChanged(board: Board, motion: Answers): void {
   const { seat, promotes } = movedIn(board, motion)
   if ((motion['seat'] ?? seat) !== seat || (promotes && motion['promotes'] !== true))
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '动议以后，职位的名称、层次或人选的现任职务变了。请撤回，重新动议。',
       'The name or level of the position, or the candidate’s office, has changed since the motion. Withdraw it, and move it anew.',
@@ -39,7 +49,7 @@ function refuseChanged(board: Board, motion: Answers): void {
  * What is worth knowing about the move. Until the office is taken the position may be full: its holder may be about to leave.
  * @throws DomainError WRONG_STATE with what bars it, INVALID where an exception is needed and none was named
  */
-function check(board: Board, motion: Answers, moment: 'motion' | 'decision' | 'office'): Sentence {
+function check(board: Board, motion: Answers, moment: 'motion' | 'decision' | 'office'): LocalizedText {
   const { seats, holders, when } = board
   if (moment !== 'motion') refuseChanged(board, motion)
   const move = { holderId: idIn(motion, 'candidate'), seatId: idIn(motion, 'position'), keeps: motion['keeps'] === true }
@@ -48,11 +58,15 @@ function check(board: Board, motion: Answers, moment: 'motion' | 'decision' | 'o
   const asks = found.filter(({ weight }) => weight === 'ASKS' && motion['exception'] === undefined)
   const { zh, en } = together([...bars, ...asks].map(({ sentence }) => sentence))
   if (bars.length > 0)
-    throw cannot('WRONG_STATE', `${zh}。请先解决，或另选人选、职位。`, `${en}. Settle that first, or choose another person or position.`)
+    throw domainError(
+      'WRONG_STATE',
+      `${zh}。请先解决，或另选人选、职位。`,
+      `${en}. Settle that first, or choose another person or position.`,
+    )
   if (asks.length > 0 && moment === 'motion')
-    throw wrong('INVALID', 'body.answers.exception', `${zh}。请写明批准文号或理由。`, `${en}. Give the approval or the reason.`)
+    throw validationError('INVALID', 'body.answers.exception', `${zh}。请写明批准文号或理由。`, `${en}. Give the approval or the reason.`)
   if (asks.length > 0)
-    throw cannot('WRONG_STATE', `${zh}。请撤回，写明依据后重新动议。`, `${en}. Withdraw it, and move it anew with the approval.`)
+    throw domainError('WRONG_STATE', `${zh}。请撤回，写明依据后重新动议。`, `${en}. Withdraw it, and move it anew with the approval.`)
   return found.length > 0
     ? together(found.map(({ sentence }) => sentence))
     : { zh: '职数、回避、任职年限都符合', en: 'Places, avoidance and years are in order' }
@@ -64,9 +78,9 @@ function leftBy({ now }: Board, motion: Answers): Answers {
 }
 
 /** @throws DomainError INVALID at the day */
-function refuseBefore(said: Answers, key: string, earlier: unknown, what: Sentence): void {
+function refuseBefore(said: Answers, key: string, earlier: unknown, what: LocalizedText): void {
   if (textOf(said[key]) < textOf(earlier))
-    throw wrong(
+    throw validationError(
       'INVALID',
       `body.answers.${key}`,
       `不能早于${what.zh}（${textOf(earlier)}）。`,
@@ -75,11 +89,11 @@ function refuseBefore(said: Answers, key: string, earlier: unknown, what: Senten
 }
 
 /** @throws DomainError WRONG_STATE */
-function refuseStale({ county, life: { answers } }: Whole, day: unknown): void {
+function refuseStale({ county, life: { answers } }: CaseDetail, day: unknown): void {
   if (answers['recommendedOn'] === undefined) return
   const { day: last, sentence } = recommendedUntil(textOf(answers['recommendedOn']), county)
   if (textOf(day) > last)
-    throw cannot('WRONG_STATE', `${sentence.zh}。已经过期，请重新推荐。`, `${sentence.en}. That has passed: recommend anew.`)
+    throw domainError('WRONG_STATE', `${sentence.zh}。已经过期，请重新推荐。`, `${sentence.en}. That has passed: recommend anew.`)
 }
 
 /** Kin who may sit on the committee: they lead an organ of the party, or are of the level of a county's leaders. */
@@ -97,12 +111,12 @@ function mayStandAside({ holders, seats, units, now }: Board, cadreId: string): 
   return names.length === 0 ? {} : { aside: { zh: `${names.join('、')}（如是会议成员）`, en: `${names.join(', ')}, if on the committee` } }
 }
 
-type Brings = (ctx: Context, office: Node, whole: Whole, said: Answers, services: Services) => Promise<Answers> | Answers
+type Brings = (ctx: Context, office: Node, whole: CaseDetail, said: Answers, services: Services) => Promise<Answers> | Answers
 
 const recommend: Brings = (ctx, _office, whole, said) => {
   const { day, sentence } = recommendedUntil(textOf(said['recommendedOn']), whole.county)
   if (day < dayOf(ctx.now))
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.answers.recommendedOn',
       `${sentence.zh}。已经过期，请重新推荐。`,
@@ -116,7 +130,12 @@ const inspect: Brings = async (ctx, office, whole, said) => {
   refuseBefore(said, 'inspectedOn', answers['recommendedOn'], { zh: '民主推荐', en: 'the recommendation' })
   refuseStale(whole, said['inspectedOn'])
   if (new Set(textOf(said['team']).match(/[^\s、，,；;。/]+/g)).size < 2)
-    throw wrong('INVALID', 'body.answers.team', '考察组至少两人，姓名之间用顿号隔开。', 'Name two at least, with commas between them.')
+    throw validationError(
+      'INVALID',
+      'body.answers.team',
+      '考察组至少两人，姓名之间用顿号隔开。',
+      'Name two at least, with commas between them.',
+    )
   return mayStandAside(await boardOf(ctx, office), idIn(answers, 'candidate'))
 }
 
@@ -132,7 +151,7 @@ const steps: Readonly<Record<string, Brings>> = {
     refuseStale(whole, said['decidedOn'])
     const { outcome, sentence } = decisionOn(said as unknown as Votes, { on: textOf(said['decidedOn']), at: whole.county })
     if (outcome === 'INVALID')
-      throw wrong(
+      throw validationError(
         'INVALID',
         'body.answers.members',
         `${sentence.zh}。这次决定无效，请另行开会。`,
@@ -146,7 +165,7 @@ const steps: Readonly<Record<string, Brings>> = {
   async takeOffice(ctx, office, whole, said) {
     const { answers } = whole.life
     if (answers['promotes'] === true && said['elected'] === true && !holds(ctx.post.role, 'decide:personnel', true))
-      throw wrong(
+      throw validationError(
         'INVALID',
         'body.answers.elected',
         '选举产生的不设试用期，所以这一步请负责人办理；负责人的“今天”上也有这件事。',
@@ -161,9 +180,9 @@ const steps: Readonly<Record<string, Brings>> = {
   },
 }
 
-const factOf = ({ id }: Whole): string => idOf(hashOf([id, 'office']))
+const factOf = ({ id }: CaseDetail): string => idOf(hashOf([id, 'office']))
 
-async function putIntoOffice(ctx: Context, office: Node, whole: Whole): Promise<void> {
+async function putIntoOffice(ctx: Context, office: Node, whole: CaseDetail): Promise<void> {
   const { answers } = whole.life
   const [cadreId, since] = [idIn(answers, 'candidate'), textOf(answers['since'])]
   const { seats, now } = await boardOf(ctx, office)
@@ -182,7 +201,7 @@ async function putIntoOffice(ctx: Context, office: Node, whole: Whole): Promise<
   })
 }
 
-export const ofAppointments: Partial<Consequences> = {
+export const ofAppointments: Partial<StepHooks> = {
   async opens(ctx, services, { organisation: office }, said) {
     if (office === null) throw new DomainError('NOT_ALLOWED')
     const [cadreId, positionId] = [idIn(said, 'candidate'), idIn(said, 'position')]
@@ -190,7 +209,7 @@ export const ofAppointments: Partial<Consequences> = {
     await lockPositions(ctx, office)
     const others = await listedIn(ctx, services, await runningFor(ctx, office, positionId))
     if ([...others.values()].some((other) => idIn(other, 'candidate') === cadreId))
-      throw wrong(
+      throw validationError(
         'INVALID',
         'body.answers.candidate',
         '这位人选任这个职位已经在办理，请在列表里找。',

@@ -6,16 +6,16 @@ import { getCasePaper } from '#contract/core/caseDocuments'
 import { getCase, listCases, openCase, takeStep } from '#contract/core/cases'
 import { listChoices } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { type Node, setClock, sql } from '#platform'
 import { begin, opening, plantBureau, type Running, stepIn, take, usual } from '../../../test/appointments.ts'
 import { openFile, writeFact } from '../../../test/cadres.ts'
 import { carry, pair } from '../../../test/exchange.ts'
-import { doWhole } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/passTime.ts'
 import { readPdf } from '../../../test/pdf.ts'
 
-let outer: OpenTestHouse
-let inner: OpenTestHouse
+let outer: TestApp
+let inner: TestApp
 let office: Node
 let officer: Person
 let head: Person
@@ -30,8 +30,8 @@ async function passTo(day: string) {
 
 beforeAll(async () => {
   setClock(new Date('2026-03-02T09:00:00+08:00'))
-  outer = await openTestHouse()
-  inner = await openTestHouse(undefined, { zone: 'intranet' })
+  outer = await createTestApp()
+  inner = await createTestApp(undefined, { zone: 'intranet' })
   office = inner.node('甲县委')
   await passTo('2026-03-02')
   await pair(outer, inner)
@@ -283,12 +283,12 @@ test('from the motion to the end of probation, with a late disc and an objection
   expect((await take(head, failing, 'clear', { answer: '年龄属实' })).state).toBe('PUBLIC')
   await carry(outer, inner)
   await passTo('2026-03-18')
-  await doWhole(inner.house, 'cases.keepTime')
+  await runJobToEnd(inner.app, 'cases.keepTime')
   expect.soft(await offered()).toEqual(['object'])
   expect((await officer.call(getCase, { params: running })).until).toBe('2026-03-18')
   await take(officer, running, 'object', { objection: '学历不实' })
   await passTo('2026-03-19')
-  await doWhole(inner.house, 'cases.keepTime')
+  await runJobToEnd(inner.app, 'cases.keepTime')
   expect(await refused(officer, running, 'takeOffice', takeOffice)).toContain('有反映')
   await take(head, running, 'clear', { answer: '学历属实' })
   expect(await refused(officer, failing, 'takeOffice', { ...takeOffice, elected: true })).toContain('body.answers.elected')
@@ -308,11 +308,11 @@ test('from the motion to the end of probation, with a late disc and an objection
   expect(readPdf(form).text).toMatch(/农业局局长.*工作需要/s)
 
   await passTo('2027-03-18')
-  await doWhole(inner.house, 'cases.keepTime')
+  await runJobToEnd(inner.app, 'cases.keepTime')
   expect(await refused(head, running, 'confirm', { assessed: '胜任' })).toContain('试用期')
   expect(await refused(head, stale, 'decide', usual(today).decide)).toContain('到2027年3月1日')
   await passTo('2027-03-19')
-  await doWhole(inner.house, 'cases.keepTime')
+  await runJobToEnd(inner.app, 'cases.keepTime')
   expect((await take(head, running, 'confirm', { assessed: '胜任' })).end).toBe('done')
   await take(head, failing, 'dismiss', { assessed: '不胜任' })
   expect((await factsOf(unfit, 'OFFICE')).map(({ until }) => until)).toEqual(['2026-03-18', '2027-03-18'])

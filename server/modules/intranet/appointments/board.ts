@@ -2,7 +2,7 @@
 import { type Fact, factsOf, filesOf, isNear, kinAmong, unitsOf } from '#modules/intranet/cadres'
 import { levels } from '#contract/intranet/personnel'
 import { type Context, type Node, sql } from '#platform'
-import { dayOf, type When } from '#rules'
+import { dayOf, type RuleContext } from '#rules'
 import type { Holder, Seat } from '#rules/appointment'
 import { sanctionUntil } from '#rules/grades'
 
@@ -53,7 +53,7 @@ export async function seatsOf(ctx: Context, office: Node) {
 }
 
 export async function boardOf(ctx: Context, office: Node) {
-  const when: When = { on: dayOf(ctx.now), at: office.county }
+  const when: RuleContext = { on: dayOf(ctx.now), at: office.county }
   const files = await filesOf(ctx, office)
   const facts = Map.groupBy(
     await factsOf(ctx, office, ['PARTICULARS', 'OFFICE', 'REGISTRATION', 'KIN', 'SANCTION']),

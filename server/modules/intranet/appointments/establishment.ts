@@ -1,15 +1,26 @@
 /** Who fills which position, what moves would change, and the end of a position. */
 import { exported, look } from '#modules/intranet/cadres'
-import { moveByItself, readWhole } from '#modules/core/cases'
+import { moveByItself, readCaseDetail } from '#modules/core/cases'
 import type * as contract from '#contract/intranet/appointments'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
-import { type Call, cannot, type Context, DomainError, inTurn, type Node, type Services, sql, type TasksOf, wrong } from '#platform'
+import {
+  type Call,
+  domainError,
+  type Context,
+  DomainError,
+  advisoryLock,
+  type Node,
+  type Services,
+  sql,
+  type TasksOf,
+  validationError,
+} from '#platform'
 import { findingsOf, kinInLine } from '#rules/appointment'
 import { type Board, boardOf, nearOnes } from './board.ts'
 
 /** Whoever changes who may hold a position, or who does, waits for the others of the office. A case is locked before this, never after. */
-export const lockPositions = (ctx: Context, office: Node): Promise<unknown> => inTurn(ctx, `positions ${office.id}`)
+export const lockPositions = (ctx: Context, office: Node): Promise<unknown> => advisoryLock(ctx, `positions ${office.id}`)
 
 const holdersOf = ({ holders, now }: Board, positionId: string) =>
   holders.filter(({ id }) => now(id, 'OFFICE').some((fact) => fact.positionId === positionId))
@@ -49,9 +60,14 @@ export async function simulate(
   const { seats, holders, when } = board
   for (const [n, { cadreId, positionId }] of moves.entries()) {
     if (moves.slice(0, n).some((move) => move.cadreId === cadreId))
-      throw wrong('INVALID', `body.moves.${n}.cadreId`, '同一个人只能调整一次，请去掉一行。', 'Each person moves once: take one line out.')
+      throw validationError(
+        'INVALID',
+        `body.moves.${n}.cadreId`,
+        '同一个人只能调整一次，请去掉一行。',
+        'Each person moves once: take one line out.',
+      )
     if (positionId !== null && !seats.some(({ id }) => id === positionId))
-      throw wrong(
+      throw validationError(
         'INVALID',
         `body.moves.${n}.positionId`,
         '本级没有这个职位，请从列表里选。',
@@ -91,7 +107,7 @@ export async function abolish(ctx: Context, services: Services, office: Node, id
   if (seat.abolished) return
   const held = holdersOf(board, id).length
   if (held > 0)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       `还有${held}人担任${seat.name}。请先调任，或在档案里登记免职。`,
       `${seat.name} is still held by ${held}: move them first, or end the office in their file.`,
@@ -107,7 +123,7 @@ export async function abolish(ctx: Context, services: Services, office: Node, id
     await moveByItself(
       ctx,
       services,
-      await readWhole(ctx, services, sql`k.county = ${office.county} and k.id = ${running.id}`, true),
+      await readCaseDetail(ctx, services, sql`k.county = ${office.county} and k.id = ${running.id}`, true),
       'lapse',
     )
 }

@@ -1,5 +1,5 @@
 /** Appointments 任免: the establishment, moves, selection and appointment, travel abroad. Intranet only. */
-import { consequences, finders } from '#modules/core/cases'
+import { stepHooks, finders } from '#modules/core/cases'
 import * as contract from '#contract/intranet/appointments'
 import { whenShown } from '#modules/core/exchange'
 import { handlePaper } from '#modules/portal/papers'
@@ -23,8 +23,8 @@ export const appointments: Module = {
     handle(contract.listTravelDocuments, (ctx, { node }) => listDocuments(ctx, node)),
   ],
   provides() {
-    consequences.set('cadre-appointment', ofAppointments)
-    consequences.set('cadre-travel', ofJourneys)
+    stepHooks.set('cadre-appointment', ofAppointments)
+    stepHooks.set('cadre-travel', ofJourneys)
     whenShown.set('appointments', countNotice)
     finders.set('appointments.positions', positions)
     finders.set('appointments.files', files)

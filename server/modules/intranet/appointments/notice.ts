@@ -1,11 +1,11 @@
 /** 任前公示: the one text of an appointment that leaves the intranet, and how long it has stood outside. */
 import { randomUUID } from 'node:crypto'
 import { look } from '#modules/intranet/cadres'
-import { moveByItself, readWhole, type Whole } from '#modules/core/cases'
+import { moveByItself, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { ethnicities } from '#contract/codes'
 import { sexes } from '#contract/intranet/personnel'
 import { release, shownSince } from '#modules/core/exchange'
-import { type Context, type Node, type Services, sql, wrong } from '#platform'
+import { type Context, type Node, type Services, sql, validationError } from '#platform'
 import { type Answers, isChosen } from '#procedures'
 import { dayOf, tooPersonal } from '#rules'
 import { noticeDays, noticeUntil } from '#rules/appointment'
@@ -16,13 +16,13 @@ import { idIn } from './people.ts'
 export async function publish(
   ctx: Context,
   office: Node,
-  { id, county, life: { answers } }: Whole,
+  { id, county, life: { answers } }: CaseDetail,
   said: Answers,
   services: Services,
 ): Promise<Answers> {
   const [today, contact] = [dayOf(ctx.now), textOf(said['contact']).trim().replace(/。$/, '')]
   const why = tooPersonal(contact, today)
-  if (why !== undefined) throw wrong('INVALID', 'body.answers.contact', why.zh, why.en)
+  if (why !== undefined) throw validationError('INVALID', 'body.answers.contact', why.zh, why.en)
   const { name, sex, facts } = await look(ctx, services, office, idIn(answers, 'candidate'), 'APPOINTMENT', {
     only: ['BASIC', 'CAREER'],
     paper: '任前公示',
@@ -51,7 +51,7 @@ export async function publish(
 }
 
 /** The last day of the notice and how it is counted; nothing until the extranet has said since when it stands. */
-export async function daysOutside(ctx: Context, { id, county }: Whole): Promise<Answers> {
+export async function daysOutside(ctx: Context, { id, county }: CaseDetail): Promise<Answers> {
   const shown = await shownSince(ctx, id)
   if (shown === undefined) return {}
   const { day, sentence } = noticeUntil(shown.fromOn, county)
@@ -62,7 +62,7 @@ export async function daysOutside(ctx: Context, { id, county }: Whole): Promise<
 export async function countNotice(ctx: Context, services: Services, id: string): Promise<void> {
   const which = sql`k.id = ${id} and k.procedure = 'cadre-appointment'`
   if ((await ctx.find(sql`select from cases.case k where ${which}`)) === undefined) return
-  const whole = await readWhole(ctx, services, which, true)
+  const whole = await readCaseDetail(ctx, services, which, true)
   const days = await daysOutside(ctx, whole)
   if (days['publicUntil'] !== undefined) await moveByItself(ctx, services, whole, 'shown', randomUUID(), days)
 }

@@ -1,7 +1,7 @@
 /** Whom and what a case of the office may be about. */
 import { findPlaces } from '#modules/directory/agencies'
 import { factsOf, filesOf } from '#modules/intranet/cadres'
-import type { Finder, Whole } from '#modules/core/cases'
+import type { Finder, CaseDetail } from '#modules/core/cases'
 import { holds } from '#contract/roles'
 import { type Context, DomainError, type Node } from '#platform'
 import { type Answers, isChosen } from '#procedures'
@@ -10,7 +10,7 @@ import { holdsOn, nearOnes, seatsOf, textOf } from './board.ts'
 
 export const idIn = (answers: Answers, key: string): string => [answers[key]].find(isChosen)?.entryId ?? ''
 
-export async function officeOf(ctx: Context, { organisationId }: Pick<Whole, 'organisationId'>): Promise<Node> {
+export async function officeOf(ctx: Context, { organisationId }: Pick<CaseDetail, 'organisationId'>): Promise<Node> {
   const [office] = await findPlaces(ctx, [organisationId ?? ''])
   if (office === undefined) throw new DomainError('NOT_FOUND')
   return office

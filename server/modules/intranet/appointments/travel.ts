@@ -1,9 +1,9 @@
 /** Travel documents that the office holds, and what a journey checks and writes. */
 import { accountsNear, addFact, exported, factsOf, filesOf, getFile, isNearAny, look } from '#modules/intranet/cadres'
-import type { Consequences } from '#modules/core/cases'
+import type { StepHooks } from '#modules/core/cases'
 import type * as contract from '#contract/intranet/appointments'
 import type { ReturnsOf } from '#contract/operation'
-import { type Context, DomainError, type Node, sql, wrong } from '#platform'
+import { type Context, DomainError, type Node, sql, validationError } from '#platform'
 import { type Answers, dueAfter, timeOf } from '#procedures'
 import { factForms } from '#procedures/intranet'
 import { nearOnes, textOf } from './board.ts'
@@ -40,7 +40,7 @@ export async function listDocuments(ctx: Context, office: Node): Promise<Returns
 const findDocument = async (ctx: Context, office: Node, answers: Answers) =>
   (await factsOf(ctx, office, ['CERTIFICATE'])).find(({ id }) => id === idIn(answers, 'certificate'))
 
-export const ofJourneys: Partial<Consequences> = {
+export const ofJourneys: Partial<StepHooks> = {
   async opens(ctx, services, { organisation: office, on }, said) {
     const document = office && (await findDocument(ctx, office, said))
     if (!office || !document) throw new DomainError('NOT_FOUND')
@@ -48,7 +48,7 @@ export const ofJourneys: Partial<Consequences> = {
     const { name } = await look(ctx, services, office, cadreId, 'ABROAD', { only: ['ABROAD'] })
     const backOn = textOf(said['backOn'])
     if (until !== null && until < backOn)
-      throw wrong(
+      throw validationError(
         'INVALID',
         'body.answers.certificate',
         `这本证件${until}到期，早于入境日期。请先换发。`,

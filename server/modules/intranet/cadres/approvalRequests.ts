@@ -4,7 +4,7 @@ import { importLrmx, openFromRoster } from '#contract/intranet/dossier'
 import { type FactKind, partOf } from '#contract/intranet/personnel'
 import { type WatchedWish, watchedWishes } from '#modules/portal/identity'
 import { findNode } from '#modules/directory/organisations'
-import { hashOf, idOf, listAgreed, sql, type TasksOf } from '#platform'
+import { hashOf, idOf, listApproved, sql, type TasksOf } from '#platform'
 import { isNear } from './file.ts'
 import { look } from './auditedRead.ts'
 
@@ -41,7 +41,7 @@ export function watchWishes(): void {
 export const toImport: TasksOf = async (ctx) => {
   const { post } = ctx.caller
   if (post === null) return []
-  const agreed = await listAgreed(ctx, importLrmx.id)
+  const agreed = await listApproved(ctx, importLrmx.id)
   return agreed.map((wish) => ({
     key: `cadres.import ${wish.id}`,
     kind: 'cadres.import',

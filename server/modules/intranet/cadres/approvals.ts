@@ -1,9 +1,9 @@
 /** What an officer does not do alone: a head agrees to it on 今天, and it is then done in the officer's name. */
 import { holds } from '#contract/roles'
-import { type Context, mustAgree, type Node, type Services, sql } from '#platform'
+import { type Context, requireApproval, type Node, type Services, sql } from '#platform'
 import { accountsNear } from './file.ts'
 
-type Wish = Pick<Parameters<typeof mustAgree>[2], 'operation' | 'about' | 'asked' | 'matter' | 'fetched'>
+type Wish = Pick<Parameters<typeof requireApproval>[2], 'operation' | 'about' | 'asked' | 'matter' | 'fetched'>
 
 /**
  * Goes on once a head of the office has agreed who is not near to these files. One above is asked only where the office has no such head.
@@ -14,7 +14,12 @@ export async function askHead(ctx: Context, services: Services, office: Node, ca
   const own = await ctx.find(sql`
     select from platform.post where node_id = ${office.id} and role = 'PERSONNEL_HEAD' and account_id <> all(${[ctx.account.id, ...near]}::uuid[])
       and from_day <= platform.today() and coalesce(until_day >= platform.today(), true) limit 1`)
-  await mustAgree(ctx, services, { ...wish, needs: own === undefined ? 'agree:opening' : 'decide:personnel', node: office, concerns: near })
+  await requireApproval(ctx, services, {
+    ...wish,
+    needs: own === undefined ? 'agree:opening' : 'decide:personnel',
+    node: office,
+    concerns: near,
+  })
 }
 
 /** The same, but a head does it alone. */

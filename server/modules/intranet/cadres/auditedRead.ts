@@ -4,7 +4,7 @@ import type { z } from 'zod'
 import type * as contract from '#contract/intranet/cadres'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { factKinds, opens, type Part, partOf, parts, type Purpose, purposes } from '#contract/intranet/personnel'
-import { comesAfter, type Context, insert, keyOfMoment, type Node, pageOf, type Services, sql } from '#platform'
+import { afterCursor, type Context, insert, keyOfMoment, type Node, pageOf, type Services, sql } from '#platform'
 import { at, type Fact, factColumns, getFile, isOwn } from './file.ts'
 
 /** Without those that are mistaken for each other. */
@@ -29,7 +29,7 @@ async function record(
     within.audit({ operation, county: office.county, subjectId: seen.cadreId, rows: 1 }, by)
   }
   // A refusal may tell what the file says, though no paper is taken away.
-  ctx.evenIfRefused((again) => write(again, null))
+  ctx.writeDespiteRollback((again) => write(again, null))
   await write(ctx, seen.paper)
   return `${name} ${clock.format(ctx.now)} ${mark}`
 }
@@ -95,7 +95,7 @@ export async function listLooks(
   const rows = await ctx.query(sql<ReturnsOf<typeof contract.listFileLooks>['items'][number] & { key: string }>`
     select ${keyOfMoment(sql`l.at`)} as key, l.id, l.at, l.by_name, f.name, l.purpose, l.parts, l.paper, l.mark from cadres.look l
     left join cadres.file f on f.county = l.county and f.id = l.cadre_id
-    where l.node_id = ${office.id} and not ${isOwn(ctx)} and ${comesAfter(cursor, { at: sql`l.at`, id: sql`l.id` })}
+    where l.node_id = ${office.id} and not ${isOwn(ctx)} and ${afterCursor(cursor, { at: sql`l.at`, id: sql`l.id` })}
       ${exports === undefined ? sql`` : sql`and l.paper is not null`}
       ${q ? sql`and (l.mark = upper(${q}) or strpos(l.by_name, ${q}) > 0 or strpos(f.name, ${q}) > 0)` : sql``}
     order by l.at desc, l.id desc limit ${limit + 1}`)

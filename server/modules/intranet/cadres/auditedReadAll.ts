@@ -1,5 +1,5 @@
 import { opens, type Part, parts, type Purpose, purposes } from '#contract/intranet/personnel'
-import { cannot, type Context, type Node, type Services } from '#platform'
+import { domainError, type Context, type Node, type Services } from '#platform'
 import { look } from './auditedRead.ts'
 
 /**
@@ -18,7 +18,7 @@ export function lookAtAll(
   const closed = (needs ?? more.only).find((part) => !opens[purpose].parts.includes(part))
   if (closed === undefined) return look(ctx, services, office, cadreId, purpose, more)
   const [why, what] = [purposes.words[purpose], parts.words[closed]]
-  throw cannot(
+  throw domainError(
     'NOT_FOR_PURPOSE',
     `因“${why.zh}”查阅，看不到“${what.zh}”。确有需要，请换一个查阅事由。`,
     `“${why.en}” does not open “${what.en}”. If it is needed, open the file for another purpose.`,

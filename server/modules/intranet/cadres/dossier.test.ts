@@ -7,34 +7,34 @@ import * as dossier from '#contract/intranet/dossier'
 import { getFile } from '#contract/portal/files'
 import type { QueryIn } from '#contract/operation'
 import { listMyTasks } from '#contract/portal/tasks'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { keepRoster } from '#modules/directory/members'
 import { sql } from '#platform'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { portrait, usualForm } from '../../../test/approvalForm.ts'
 import { openFile, writeFact } from '../../../test/cadres.ts'
 import { approvalFormOf, archiveOf, enterPaper, paperBody, rosterMember } from '../../../test/dossier.ts'
 import { readPdf } from '../../../test/pdf.ts'
 import { formAsLrmx, readLrmx } from './form/lrmx.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let officer: Person
 let head: Person
 let office: { organisationId: string }
 
 beforeAll(async () => {
-  home = await openTestHouse(undefined, { zone: 'intranet' })
-  officer = await home.signIn('PERSONNEL_OFFICER', '甲县委', { name: '陈思远' })
-  head = await home.signIn('PERSONNEL_HEAD', '甲县委', { name: '罗文英' })
-  office = { organisationId: home.node('甲县委').id }
+  testApp = await createTestApp(undefined, { zone: 'intranet' })
+  officer = await testApp.signIn('PERSONNEL_OFFICER', '甲县委', { name: '陈思远' })
+  head = await testApp.signIn('PERSONNEL_HEAD', '甲县委', { name: '罗文英' })
+  office = { organisationId: testApp.node('甲县委').id }
 })
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 const query = { purpose: 'KEEPING' } as const
 const from = '2020-01-01'
 
 async function fileOf(name: string) {
-  const file = await openFile(officer, home.node('甲县委'), name)
+  const file = await openFile(officer, testApp.node('甲县委'), name)
   await writeFact(officer, file, { kind: 'PARTICULARS', from, answers: { bornOn: '1977-03-12', ethnicity: '01' } })
   return file
 }
@@ -55,7 +55,7 @@ test('files are found by name, pinyin, initials, office and level, page by page;
 test('a file is opened from the roster once, with what the roster knows, and only of a member below the office', async () => {
   const [own, foreign] = [randomUUID(), randomUUID()]
   const enter = (branch: string, id: string) =>
-    home.inside((ctx) => keepRoster(ctx, home.house.services.secrets, home.node(branch), [rosterMember(id, '和秀珍')]))
+    testApp.inside((ctx) => keepRoster(ctx, testApp.app.services.secrets, testApp.node(branch), [rosterMember(id, '和秀珍')]))
   await enter('甲村党支部', own)
   await enter('丙村党支部', foreign)
   const asked = { params: { ...office, cadreId: randomUUID() }, body: { memberId: own } }
@@ -133,7 +133,7 @@ test('an archive of 3,000 scanned pages is read a page at a time, each on record
   const params = await enterPaper(officer, file, { pages: 3002 })
   const body = await portrait()
   for (const _ of [1, 2]) await officer.call(dossier.putScan, { params, query: { page: 1 }, body })
-  const { fileId } = await home.inside((ctx) =>
+  const { fileId } = await testApp.inside((ctx) =>
     ctx.get(sql<{ fileId: string }>`
       insert into cadres.scan (county, paper_id, page, path, file_id)
       select county, paper_id, n, path, file_id from cadres.scan, generate_series(2, 3000) n where paper_id = ${params.paperId} returning file_id`),
@@ -196,7 +196,7 @@ test('nobody gets a second, clean file: by hand, by renaming, from the roster or
   await fileOf('吴刚')
   const [same, other] = [randomUUID(), randomUUID()]
   const members = [{ ...rosterMember(same, '吴刚'), bornOn: '1977-03-12' }, rosterMember(other, '吴刚')]
-  await home.inside((ctx) => keepRoster(ctx, home.house.services.secrets, home.node('甲村党支部'), members))
+  await testApp.inside((ctx) => keepRoster(ctx, testApp.app.services.secrets, testApp.node('甲村党支部'), members))
   const naming = (name: string) => ({ params: anew(), body: { name, sex: 'MALE' } }) as const
   const renaming = { params: await fileOf('吴钢'), body: { name: '吴刚', sex: 'MALE', version: 1 } } as const
   const codes = []
@@ -212,7 +212,7 @@ test('nobody gets a second, clean file: by hand, by renaming, from the roster or
   const namesake = naming('吴强')
   for (const { id } of (await head.call(listAgreements)).others)
     await head.call(decideAgreement, { params: { agreementId: id }, body: { agreed: false, reason: '同一人' } })
-  await agreed(head, () => officer.call(putCadre, namesake))
+  await withApproval(head, () => officer.call(putCadre, namesake))
   const born = (bornOn: string) =>
     officer.ask(putFact, {
       params: { ...namesake.params, factId: randomUUID() },
@@ -228,10 +228,10 @@ test('no new file is kept from a head by one hand: not by the kin on a form, its
   await fileOf('郑斌')
   const cousin = importing({ name: '钱进', kin: kinOf('罗文英') })
   expect.soft(await codeOf(officer.ask(dossier.importLrmx, cousin))).toBe('AGREEMENT_NEEDED')
-  await agreed(head, () => officer.call(dossier.importLrmx, { ...cousin, params: anew() }))
+  await withApproval(head, () => officer.call(dossier.importLrmx, { ...cousin, params: anew() }))
   expect((await officer.call(dossier.listCadres, { params: office, query: { ...query, q: '钱进' } })).items).toHaveLength(1)
   const memberId = randomUUID()
-  await home.inside((ctx) => ctx.query(sql`update platform.account set subject_id = ${memberId} where id = ${head.accountId}`))
+  await testApp.inside((ctx) => ctx.query(sql`update platform.account set subject_id = ${memberId} where id = ${head.accountId}`))
   const codes = [await codeOf(officer.ask(dossier.importLrmx, importing({ name: '罗文英', kin: kinOf('郑斌') })))]
   await writeFact(officer, await fileOf('罗文英'), { kind: 'KIN', from, answers: { relation: '表弟', name: '孙小山' } })
   for (const body of [{ name: '孙小山' }, { name: '孙大海', memberId }])

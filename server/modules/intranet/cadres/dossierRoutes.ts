@@ -1,7 +1,7 @@
 import * as contract from '#contract/intranet/dossier'
 import { parts } from '#contract/intranet/personnel'
 import { handlePaper } from '#modules/portal/papers'
-import { cannot, done, handle, type Handled, handleInSteps, type Services } from '#platform'
+import { domainError, done, handle, type RouteHandler, handleInSteps, type Services } from '#platform'
 import { dayOf } from '#rules'
 import { agesOf, decideAge } from './archive/ages.ts'
 import { catalogueAsPdf } from './archive/catalogue.ts'
@@ -17,7 +17,7 @@ const archive = ['ARCHIVE'] as const
 /** A picture takes a core while it is drawn anew. */
 const pictures = { atOnce: 2, mostWaiting: 40 }
 
-export const dossierRoutes = (services: Services): Handled[] => [
+export const dossierRoutes = (services: Services): RouteHandler[] => [
   handle(contract.listCadres, listCadres),
   handle(contract.openFromRoster, (ctx, call) => openFromRoster(ctx, services, call)),
   handleInSteps(contract.importLrmx, (call, within) => importLrmx(services, call, within), pictures),
@@ -49,7 +49,7 @@ export const dossierRoutes = (services: Services): Handled[] => [
   handle(contract.getScan, async (ctx, call) => {
     await lookAtAll(ctx, services, call.node, call.params.cadreId, call.query.purpose, { only: archive })
     const fileId = await findScan(ctx, call)
-    if (fileId === null) throw cannot('NOT_SCANNED', '这一页还没有扫描。', 'This page has not been scanned yet.')
+    if (fileId === null) throw domainError('NOT_SCANNED', '这一页还没有扫描。', 'This page has not been scanned yet.')
     call.answer.kept(await services.files.openHeld(ctx, fileId))
   }),
   handle(contract.decideAge, (ctx, call) => done(decideAge(ctx, call))),

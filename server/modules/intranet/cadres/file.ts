@@ -6,7 +6,7 @@ import type * as contract from '#contract/intranet/cadres'
 import type { BodyOf } from '#contract/operation'
 import { type FactKind, partOf } from '#contract/intranet/personnel'
 import { innerRoles } from '#contract/roles'
-import { cannot, type Context, insert, type Node, type RawBuilder, save, sentAgain, sql, wrong } from '#platform'
+import { domainError, type Context, insert, type Node, type RawBuilder, save, checkIdempotency, sql, validationError } from '#platform'
 import type { Answers } from '#procedures'
 
 export type Cadre = z.output<typeof contract.Cadre>
@@ -48,7 +48,7 @@ function isNearTo(name: RawBuilder<unknown>, subjectId: RawBuilder<unknown>): Ra
 }
 
 export const ownFile = () =>
-  cannot(
+  domainError(
     'OWN_FILE',
     '本人和亲属的档案不能自己查阅、办理，请交给同事。',
     'Nobody reads or keeps their own file or a relative’s: leave it to a colleague.',
@@ -81,11 +81,16 @@ export async function putFile(
   const before = await ctx.find(sql<Cadre & { nodeId: string }>`
     select id, node_id, name, sex, member_id, version from cadres.file where county = ${county} and id = ${id} for update`)
   if (before?.nodeId === office.id) await getFile(ctx, office, id)
-  if (sentAgain(before, { nodeId: office.id }, said, version) !== undefined) return getFile(ctx, office, id)
+  if (checkIdempotency(before, { nodeId: office.id }, said, version) !== undefined) return getFile(ctx, office, id)
   if (
     (await ctx.find(sql`select from cadres.file where county = ${county} and member_id = ${said.memberId} and id <> ${id}`)) !== undefined
   )
-    throw wrong('HAS_FILE', 'body.memberId', '这位党员已经有档案，请在列表里找。', 'This member has a file already: find it in the list.')
+    throw validationError(
+      'HAS_FILE',
+      'body.memberId',
+      '这位党员已经有档案，请在列表里找。',
+      'This member has a file already: find it in the list.',
+    )
   const { pinyin, initials } = spell(said.name)
   await ctx.query(
     save('cadres.file', before, { county, id }, { ...said, spelt: `${pinyin} ${initials}` }, { nodeId: office.id, path: office.path }),

@@ -6,30 +6,30 @@ import type { BodyIn } from '#contract/operation'
 import type { Purpose } from '#contract/intranet/personnel'
 import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import { listMyTasks } from '#contract/portal/tasks'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { catchUp, setClock, sql } from '#platform'
 import { plantBureau } from '../../../test/appointments.ts'
 import { openFile, writeFact } from '../../../test/cadres.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let officer: Person
 let head: Person
 let office: { organisationId: string }
 
 beforeAll(async () => {
-  home = await openTestHouse(undefined, { zone: 'intranet' })
-  officer = await home.signIn('PERSONNEL_OFFICER', '甲县委', { name: '陈思远' })
-  head = await home.signIn('PERSONNEL_HEAD', '甲县委', { name: '罗文英' })
-  office = { organisationId: home.node('甲县委').id }
+  testApp = await createTestApp(undefined, { zone: 'intranet' })
+  officer = await testApp.signIn('PERSONNEL_OFFICER', '甲县委', { name: '陈思远' })
+  head = await testApp.signIn('PERSONNEL_HEAD', '甲县委', { name: '罗文英' })
+  office = { organisationId: testApp.node('甲县委').id }
 })
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 const from = '2020-01-01'
 const particulars = { kind: 'PARTICULARS', from, answers: { bornOn: '1980-03-02', ethnicity: '01', health: '高血压' } } as const
 const letter = { kind: 'LETTER', from, answers: { what: 'INQUIRY', about: '反映违规经商' } } as const
 const read = (who: Person, params: { organisationId: string; cadreId: string }, purpose: Purpose = 'KEEPING') =>
   who.call(cadres.getCadre, { params, query: { purpose } })
-const fileOf = (name: string) => openFile(officer, home.node('甲县委'), name)
+const fileOf = (name: string) => openFile(officer, testApp.node('甲县委'), name)
 
 test('a purpose opens its parts and fields and no others; the head finds each look by its watermark', async () => {
   const file = await fileOf('李明')
@@ -45,7 +45,7 @@ test('a purpose opens its parts and fields and no others; the head finds each lo
 })
 
 test('nobody reads their own file or a relative’s, nor anybody above the office', async () => {
-  const [own, son, brother] = [await openFile(head, home.node('甲县委'), '陈思远'), await fileOf('陈小军'), await fileOf('陈思齐')]
+  const [own, son, brother] = [await openFile(head, testApp.node('甲县委'), '陈思远'), await fileOf('陈小军'), await fileOf('陈思齐')]
   await writeFact(head, son, { kind: 'KIN', from, answers: { relation: '父亲', name: '陈思远' } })
   await writeFact(head, own, { kind: 'KIN', from, answers: { relation: '弟弟', name: '陈思齐' } })
   for (const params of [own, son, brother]) {
@@ -54,10 +54,10 @@ test('nobody reads their own file or a relative’s, nor anybody above the offic
       code: 'OWN_FILE',
     })
   }
-  const above = await home.signIn('PERSONNEL_HEAD', '省委')
+  const above = await testApp.signIn('PERSONNEL_HEAD', '省委')
   const asked = (organisationId: string) =>
     above.refusal(cadres.getCadre, { params: { ...son, organisationId }, query: { purpose: 'KEEPING' } })
-  expect([(await asked(son.organisationId)).status, (await asked(home.node('省委').id)).status]).toEqual([403, 404])
+  expect([(await asked(son.organisationId)).status, (await asked(testApp.node('省委').id)).status]).toEqual([403, 404])
 })
 
 test('a correction keeps the wording before it, and the same request again is no second one', async () => {
@@ -66,7 +66,7 @@ test('a correction keeps the wording before it, and the same request again is no
   for (const _ of [1, 2]) expect(await officer.call(cadres.putFact, { params, body })).toMatchObject({ version: 2 })
   await officer.call(cadres.strikeFact, { params })
   const kept = sql`select was -> 'answers' ->> 'bornOn' as born from cadres.wording where fact_id = ${params.factId} order by 1`
-  expect(await home.inside((ctx) => ctx.query(kept))).toEqual([{ born: '1979-03-02' }, { born: '1980-03-02' }])
+  expect(await testApp.inside((ctx) => ctx.query(kept))).toEqual([{ born: '1979-03-02' }, { born: '1980-03-02' }])
 })
 
 test('what is sealed takes two, is open to the one who asked, and stands nowhere in clear', async () => {
@@ -80,14 +80,14 @@ test('what is sealed takes two, is open to the one who asked, and stands nowhere
   await head.call(decideAgreement, { params: { agreementId: wish?.id ?? '' }, body: { agreed: true, reason: '' } })
   expect((await read(officer, file)).facts).toMatchObject([{ answers: letter.answers }])
   expect((await read(head, file)).facts).toEqual([])
-  expect(await home.inside((ctx) => ctx.query(sql`select from cadres.fact f where f::text like '%违规经商%'`))).toEqual([])
+  expect(await testApp.inside((ctx) => ctx.query(sql`select from cadres.fact f where f::text like '%违规经商%'`))).toEqual([])
 })
 
 test('kin are kin whichever file says so, by name or by link; such a head is not asked to open what is sealed', async () => {
   const [own, sister, linked] = [await fileOf('韩立新'), await fileOf('韩立华'), await fileOf('韩小雨')]
   await writeFact(officer, own, { kind: 'KIN', from, answers: { relation: '妹妹', name: '韩立华' } })
   await writeFact(officer, linked, { kind: 'KIN', from, kinId: own.cadreId, answers: { relation: '父亲', name: '韩立新（曾用名韩兵）' } })
-  const near = await home.signIn('PERSONNEL_HEAD', '甲县委', { name: '韩立新' })
+  const near = await testApp.signIn('PERSONNEL_HEAD', '甲县委', { name: '韩立新' })
   expect.soft((await near.ask(cadres.getCadre, { params: linked, query: { purpose: 'KEEPING' } })).status).not.toBe(200)
   await officer.refusal(cadres.openSealed, { params: { ...sister, openingId: randomUUID() }, body: { kind: 'AGREED', reason: '核查举报' } })
   expect(JSON.stringify(await near.call(listAgreements, {}))).not.toContain('韩立华')
@@ -102,7 +102,7 @@ test('in an emergency one opens it alone, for half an hour, and not again until 
   expect((await read(officer, file)).facts).toHaveLength(1)
   setClock(new Date(Date.now() + 31 * 60_000))
   expect((await read(officer, file)).facts).toEqual([])
-  officer = await officer.elsewhere(home.house)
+  officer = await officer.elsewhere(testApp.app)
   await officer.call(cadres.endOpening, { params: { ...office, openingId }, body: {} })
   expect(await officer.refusal(cadres.openSealed, breaking(randomUUID()))).toMatchObject({ code: 'NOT_NOTED' })
   const kinds = async () => (await head.call(listMyTasks, {})).items.map(({ kind }) => kind)
@@ -123,8 +123,8 @@ test('what a move is judged by is mended alone on its day; after that a head of 
   await writeFact(officer, file, { kind: 'OFFICE', from, answers: { title: '科员', level: 'STAFF' } })
   await officer.call(cadres.strikeFact, { params: slip })
   setClock(new Date(Date.now() + 86_400_000))
-  officer = await home.signIn('PERSONNEL_OFFICER', '甲县委', { name: '陈思远' })
-  head = await home.signIn('PERSONNEL_HEAD', '甲县委', { name: '罗文英' })
+  officer = await testApp.signIn('PERSONNEL_OFFICER', '甲县委', { name: '陈思远' })
+  head = await testApp.signIn('PERSONNEL_HEAD', '甲县委', { name: '罗文英' })
   const answering = (answers: object) => ({ ...particulars, answers: { ...particulars.answers, ...answers } })
   await officer.call(cadres.putFact, { params: born, body: { ...answering({ health: '健康' }), version: 1 } })
   const anew = () => ({ ...file, factId: randomUUID() })
@@ -138,7 +138,7 @@ test('what a move is judged by is mended alone on its day; after that a head of 
     }),
   ]
   expect(refusals.map(({ code }) => code)).toEqual(Array.from({ length: 4 }, () => 'AGREEMENT_NEEDED'))
-  const above = await home.signIn('PERSONNEL_HEAD', '省委')
+  const above = await testApp.signIn('PERSONNEL_HEAD', '省委')
   expect(JSON.stringify(await above.call(listAgreements, {}))).not.toContain('吴刚')
   const wish = (await head.call(listAgreements, {})).others.find(({ about }) => about.zh.includes('记过'))
   expect(wish?.about.zh).toBe('改动吴刚的档案：处分 2020-01-01– 记过 县监委 → （无）')
@@ -211,13 +211,13 @@ test('the head reads all that would change, and the officer who is told the old 
   await officer.refusal(cadres.strikeFact, { params })
   const { items } = await head.call(cadres.listFileLooks, { params: office, query: { q: '曹军' } })
   expect.soft(items.map(({ parts }) => parts)).toEqual([['FAMILY'], ['FAMILY']])
-  const { unitId } = await plantBureau(officer, home.node('甲县委'), '林业局')
+  const { unitId } = await plantBureau(officer, testApp.node('甲县委'), '林业局')
   const body = { name: '林业局', kind: 'INSTITUTION', level: 'TOWNSHIP_CHIEF', establishment: 10, areaCode: null, version: 1 } as const
   expect((await officer.refusal(cadres.putUnit, { params: { ...office, unitId }, body })).detail).toContain('事业单位')
 })
 
 test('a second unit or position of the same name is more places, and takes a head', async () => {
-  const { unitId } = await plantBureau(officer, home.node('甲县委'), '水务局')
+  const { unitId } = await plantBureau(officer, testApp.node('甲县委'), '水务局')
   const unit = { name: '水务局', kind: 'GOVERNMENT', level: 'TOWNSHIP_CHIEF', establishment: 99, areaCode: null } as const
   expect(await officer.refusal(cadres.putUnit, { params: { ...office, unitId: randomUUID() }, body: unit })).toMatchObject(waits)
   const twin = {
@@ -236,15 +236,17 @@ test('a head who reads a wish has looked, once; no notice tells it, kin who come
   await writeFact(head, file, { kind: 'KIN', from, answers: { relation: '哥哥', name: '许安' } })
   await officer.refusal(cadres.strikeFact, { params })
   const noticesOf = async ({ accountId }: Person) => {
-    await catchUp(home.house.jobsPool, home.house.projections)
-    return JSON.stringify(await home.inside((ctx) => ctx.query(sql`select * from platform.notification where account_id = ${accountId}`)))
+    await catchUp(testApp.app.jobsPool, testApp.app.projections)
+    return JSON.stringify(
+      await testApp.inside((ctx) => ctx.query(sql`select * from platform.notification where account_id = ${accountId}`)),
+    )
   }
   expect.soft(await noticesOf(head)).not.toContain('酒驾')
   await head.call(listAgreements, {})
   const wish = (await head.call(listAgreements, {})).others.find(({ about }) => about.zh.includes('酒驾'))
   const { items } = await head.call(cadres.listFileLooks, { params: office, query: { q: '许平' } })
   expect.soft(items.map(({ byName, parts }) => `${byName} ${parts.join()}`)).toEqual(['罗文英 CONDUCT', '陈思远 CONDUCT'])
-  const brother = await home.signIn('PERSONNEL_HEAD', '甲县委', { name: '许安' })
+  const brother = await testApp.signIn('PERSONNEL_HEAD', '甲县委', { name: '许安' })
   expect.soft(JSON.stringify(await brother.call(listAgreements, {}))).not.toContain('酒驾')
   const agreeing = { params: { agreementId: wish?.id ?? '' }, body: { agreed: true, reason: '' } }
   expect.soft((await brother.ask(decideAgreement, agreeing)).status).not.toBe(200)
@@ -254,7 +256,7 @@ test('a head who reads a wish has looked, once; no notice tells it, kin who come
 
 test('a space or a sign that nobody sees makes no other name: not of one’s own file, and not of a relative', async () => {
   const own = { params: { ...office, cadreId: randomUUID() }, body: { name: '和\u200B春 梅', sex: 'FEMALE' } } as const
-  const herself = await home.signIn('PERSONNEL_OFFICER', '甲县委', { name: '和春梅' })
+  const herself = await testApp.signIn('PERSONNEL_OFFICER', '甲县委', { name: '和春梅' })
   expect.soft((await herself.ask(cadres.putCadre, own)).body).toMatchObject({ code: 'OWN_FILE' })
   const file = await fileOf('石磊')
   await writeFact(officer, file, { kind: 'KIN', from, answers: { relation: '妻子', name: '和 春梅' } })

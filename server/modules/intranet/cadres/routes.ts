@@ -1,13 +1,13 @@
 import * as contract from '#contract/intranet/cadres'
 import type { ReturnsOf } from '#contract/operation'
-import { done, handle, type Handled, type Services } from '#platform'
+import { done, handle, type RouteHandler, type Services } from '#platform'
 import { factForms } from '#procedures/intranet'
 import { listLooks, look } from './auditedRead.ts'
 import { endOpening, listOpenings, openSealed } from './sealed.ts'
 import { putPosition, putUnit, unitsOf } from './units.ts'
 import { putCadre, putFact, strikeFact } from './write.ts'
 
-export const routes = (services: Services): Handled[] => [
+export const routes = (services: Services): RouteHandler[] => [
   handle(contract.getFactForms, () => Promise.resolve(factForms as ReturnsOf<typeof contract.getFactForms>)),
   handle(contract.putCadre, (ctx, call) => putCadre(ctx, services, call)),
   handle(contract.getCadre, (ctx, { node, params, query }) => look(ctx, services, node, params.cadreId, query.purpose)),

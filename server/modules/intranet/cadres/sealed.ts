@@ -4,14 +4,14 @@ import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import {
   type Call,
-  cannot,
-  comesAfter,
+  domainError,
+  afterCursor,
   type Context,
   insert,
   keyOfMoment,
   type Node,
   pageOf,
-  sentAgain,
+  checkIdempotency,
   type Services,
   sql,
   type TasksOf,
@@ -35,7 +35,7 @@ export async function openSealed(
   await ctx.query(sql`select pg_advisory_xact_lock(hashtextextended(${`opening ${accountId}`}, 0))`)
   const before = await ctx.find(sql<{ cadreId: string; accountId: string; kind: string; reason: string }>`
     select cadre_id, account_id, kind, reason from cadres.opening where county = ${node.county} and id = ${id}`)
-  if (sentAgain(before, { cadreId, accountId }, body) !== undefined) return
+  if (checkIdempotency(before, { cadreId, accountId }, body) !== undefined) return
   if (body.kind === 'AGREED') {
     await askHead(ctx, services, node, [cadreId], {
       operation: contract.openSealed,
@@ -47,7 +47,7 @@ export async function openSealed(
       matter: [cadreId],
     })
   } else if (await ctx.find(sql`select from cadres.opening where account_id = ${accountId} and kind = 'EMERGENCY' and noted_by is null`)) {
-    throw cannot(
+    throw domainError(
       'NOT_NOTED',
       '您上一次紧急开启，负责人还没有确认。请改为申请两人同意。',
       'No head has taken note of your last emergency yet. Ask for it to be agreed instead.',
@@ -77,7 +77,7 @@ export async function listOpenings(
   const rows = await ctx.query(sql<ReturnsOf<typeof contract.listOpenings>['items'][number] & { key: string }>`
     select ${keyOfMoment(sql`o.at`)} as key, o.id, o.cadre_id, f.name, o.by_name, o.kind, o.reason, o.at, o.until, o.noted_by
     from cadres.opening o join cadres.file f on f.county = o.county and f.id = o.cadre_id
-    where o.node_id = ${office.id} and not ${isOwn(ctx)} and ${comesAfter(cursor, { at: sql`o.at`, id: sql`o.id` })}
+    where o.node_id = ${office.id} and not ${isOwn(ctx)} and ${afterCursor(cursor, { at: sql`o.at`, id: sql`o.id` })}
     order by o.at desc, o.id desc limit ${limit + 1}`)
   return pageOf(rows, limit)
 }

@@ -4,7 +4,7 @@ import * as contract from '#contract/intranet/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import { levels } from '#contract/intranet/personnel'
 import { getFromRoster } from '#modules/directory/members'
-import { type Call, type Context, isId, pageBy, type Services, sql, type Within, wrong, wrongCursor } from '#platform'
+import { type Call, type Context, isId, pageBy, type Services, sql, type RunInTransaction, validationError, invalidCursor } from '#platform'
 import { dayOf } from '#rules'
 import { grades } from '#rules/grades'
 import { addFact, type Cadre, isNear, isOpened, putFile } from './file.ts'
@@ -22,7 +22,7 @@ const gradeWords = Object.fromEntries(Object.entries(grades).map(([grade, { zh }
 /** Whoever holds no office is shown with unit and grade. By the spelling of names, never by standing. The caller's own file and those of relatives are not among them. */
 export async function listCadres(ctx: Context, { node, query }: Call<typeof contract.listCadres>): Promise<Listed> {
   const { q, unitId, level, cursor, limit, purpose } = query
-  if (cursor !== undefined && !isId(cursor)) throw wrongCursor()
+  if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
   const typed = q.trim().toLowerCase()
   const rows = await ctx.query(sql<Listed['items'][number]>`
     select f.id, f.name, f.sex, f.member_id, f.version, o.holds, o.level from cadres.file f, lateral (
@@ -47,7 +47,7 @@ export async function openFromRoster(ctx: Context, services: Services, call: Cal
   const { node, params, body } = call
   const { name, gender, bornOn, ethnicity, joinedOn } = await getFromRoster(ctx, services.secrets, body.memberId, 'cadres.openFromRoster')
   if (gender !== '1' && gender !== '2')
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.memberId',
       '名册里没有这位党员的性别，请手工建档。',
@@ -66,7 +66,11 @@ export async function openFromRoster(ctx: Context, services: Services, call: Cal
 }
 
 /** Opens a new file; it never writes into one that is there. @throws DomainError LRMX_UNREADABLE, HAS_FILE, AGREEMENT_NEEDED */
-export async function importLrmx(services: Services, { node, params, query, body }: Call<typeof contract.importLrmx>, within: Within) {
+export async function importLrmx(
+  services: Services,
+  { node, params, query, body }: Call<typeof contract.importLrmx>,
+  within: RunInTransaction,
+) {
   const { cadreId } = params
   const today = await within((ctx) => Promise.resolve(dayOf(ctx.now)))
   const sent: unknown = body
@@ -74,7 +78,7 @@ export async function importLrmx(services: Services, { node, params, query, body
   const form = await readLrmx(bytes, today)
   const sex = form.sex === '男' ? 'MALE' : form.sex === '女' ? 'FEMALE' : undefined
   if (sex === undefined || form.name.length > 50)
-    throw wrong(
+    throw validationError(
       'LRMX_UNREADABLE',
       'body',
       '表上的姓名或性别不对，请在编辑器里改好再导入。',

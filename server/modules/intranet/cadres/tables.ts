@@ -1,10 +1,10 @@
 import { ages, paperClasses } from '#contract/intranet/dossier'
 import { factKinds, levels, openingKinds, purposes, sexes, unitKinds } from '#contract/intranet/personnel'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
 const byCounty = { placement: 'distributed', by: 'county' } as const
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   { table: 'cadres.file', ...byCounty, values: { sex: sexes } },
   { table: 'cadres.unit', ...byCounty, values: { kind: unitKinds, level: levels } },
   { table: 'cadres.position', ...byCounty, values: { level: levels } },

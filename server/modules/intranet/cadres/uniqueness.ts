@@ -1,5 +1,5 @@
 /** One person, one file: a second one would be clean of their sanctions and their kin. And no file is kept from a head by one hand. */
-import { cannot, type Context, inTurn, type Node, type Sentence, wrong } from '#platform'
+import { domainError, type Context, advisoryLock, type Node, type LocalizedText, validationError } from '#platform'
 import { knowHeads } from './approvals.ts'
 import { type Cadre, factsOf, filesOf, isNearAny, ownFile } from './file.ts'
 import { exported } from './auditedRead.ts'
@@ -23,7 +23,7 @@ const isSameBirth = (one: string, other: string) =>
  * @throws DomainError HAS_FILE where one has this birthday too, unless the roster knows them as two members
  */
 export async function namesakesOf(ctx: Context, office: Node, who: Who, bornOn: unknown, field?: string): Promise<Cadre[]> {
-  await inTurn(ctx, `names ${office.id}`)
+  await advisoryLock(ctx, `names ${office.id}`)
   const namesakes = (await filesOf(ctx, office)).filter(({ id, name }) => id !== who.id && bare(name) === bare(who.name))
   const unsure = namesakes.flatMap(({ id, memberId }) => (who.memberId === null || [null, who.memberId].includes(memberId) ? [id] : []))
   if (typeof bornOn !== 'string' || unsure.length === 0) return namesakes
@@ -32,7 +32,7 @@ export async function namesakesOf(ctx: Context, office: Node, who: Who, bornOn: 
   await exported(ctx, office, 'KEEPING', ['BASIC'], null)
   const zh = `${who.name}已经有档案（姓名和出生日期相同），一人只建一份。请在列表里找；找不到的请交给同事。`
   const en = `${who.name} has a file already (same name and birthday), and nobody has two. Find it in the list; if it is not there, leave it to a colleague.`
-  throw field === undefined ? cannot('HAS_FILE', zh, en) : wrong('HAS_FILE', field, zh, en)
+  throw field === undefined ? domainError('HAS_FILE', zh, en) : validationError('HAS_FILE', field, zh, en)
 }
 
 /** Would these relatives make a head kin to a file, and so keep them from it and from its cases? */
@@ -59,7 +59,7 @@ export async function doubtsAbout(
   office: Node,
   who: Who,
   { bornOn, kinNames = [] }: { bornOn?: unknown; kinNames?: readonly unknown[] } = {},
-): Promise<{ doubts: Sentence[]; cadreIds: string[] }> {
+): Promise<{ doubts: LocalizedText[]; cadreIds: string[] }> {
   const cadreIds = (await namesakesOf(ctx, office, who, bornOn)).map(({ id }) => id)
   if (await isNearAny(ctx, office.county, cadreIds)) throw ownFile()
   const isHead = await knowHeads(ctx, office)

@@ -2,7 +2,18 @@
 import * as contract from '#contract/intranet/cadres'
 import type { ReturnsOf } from '#contract/operation'
 import { levels, unitKinds } from '#contract/intranet/personnel'
-import { type Call, type Context, inTurn, type Node, save, type Sentence, sentAgain, type Services, sql, wrong } from '#platform'
+import {
+  type Call,
+  type Context,
+  advisoryLock,
+  type Node,
+  save,
+  type LocalizedText,
+  checkIdempotency,
+  type Services,
+  sql,
+  validationError,
+} from '#platform'
 import { needsHead } from './approvals.ts'
 import { mustHave } from './write.ts'
 
@@ -29,7 +40,7 @@ async function putOwn(
   const before = await ctx.find(
     sql<Record<string, unknown>>`select * from ${sql.table(table)} where county = ${office.county} and id = ${id} for update`,
   )
-  if (sentAgain(before, { nodeId: office.id, ...first }, said, version) !== undefined) return
+  if (checkIdempotency(before, { nodeId: office.id, ...first }, said, version) !== undefined) return
   if (before !== undefined || hasTwin) await beforeChange()
   await ctx.query(save(table, before, { county: office.county, id }, said, { nodeId: office.id, path: office.path, ...first }))
   ctx.happened('cadres.establishment.saved', office, id)
@@ -38,19 +49,19 @@ async function putOwn(
 type Unit = Omit<Establishment['units'][number], 'id' | 'version'>
 type Position = Omit<Establishment['positions'][number], 'id' | 'version' | 'unitId' | 'abolishedOn'>
 
-const changed = (before: Sentence, now: Sentence): Sentence => ({
+const changed = (before: LocalizedText, now: LocalizedText): LocalizedText => ({
   zh: `修改编制和职数：${before.zh} → ${now.zh}`,
   en: `Change the establishment: ${before.en} → ${now.en}`,
 })
 
-const twin: Sentence = { zh: '（已有同名的，再设一个）', en: '(a second one of this name)' }
+const twin: LocalizedText = { zh: '（已有同名的，再设一个）', en: '(a second one of this name)' }
 
-const unitInWords = ({ name, kind, level, establishment, areaCode }: Unit): Sentence => ({
+const unitInWords = ({ name, kind, level, establishment, areaCode }: Unit): LocalizedText => ({
   zh: `${name}，${unitKinds.words[kind].zh}，${levels.words[level].zh}，编制${establishment}名${areaCode === null ? '' : `，辖区${areaCode}`}`,
   en: `${name}, ${unitKinds.words[kind].en}, ${levels.words[level].en}, ${establishment} in all${areaCode === null ? '' : `, area ${areaCode}`}`,
 })
 
-function positionInWords({ units, positions }: Establishment, { name, level, places, reportsTo, leads, guarded }: Position): Sentence {
+function positionInWords({ units, positions }: Establishment, { name, level, places, reportsTo, leads, guarded }: Position): LocalizedText {
   const superior = positions.find(({ id }) => id === reportsTo)
   const above = superior && `${units.find(({ id }) => id === superior.unitId)?.name}${superior.name}`
   const say = (...all: (string | false | undefined)[]) => [name, ...all].filter(Boolean)
@@ -63,7 +74,7 @@ function positionInWords({ units, positions }: Establishment, { name, level, pla
 }
 
 export async function putUnit(ctx: Context, services: Services, { node, params, body }: Call<typeof contract.putUnit>): Promise<void> {
-  await inTurn(ctx, `positions ${node.id}`)
+  await advisoryLock(ctx, `positions ${node.id}`)
   const { units } = await unitsOf(ctx, node)
   const hasTwin = units.some(({ name }) => name === body.name)
   await putOwn(ctx, node, { table: 'cadres.unit', id: params.unitId, hasTwin }, body, () => {
@@ -81,12 +92,17 @@ export async function putPosition(
   const { unitId, positionId } = params
   await mustHave(ctx, node, 'cadres.unit', 'path.unitId', unitId)
   await mustHave(ctx, node, 'cadres.position', 'body.reportsTo', body.reportsTo)
-  await inTurn(ctx, `positions ${node.id}`)
+  await advisoryLock(ctx, `positions ${node.id}`)
   const all = await unitsOf(ctx, node)
   const byId = new Map(all.positions.map((position) => [position.id, position]))
   for (let next = body.reportsTo; next !== null; next = byId.get(next)?.reportsTo ?? null)
     if (next === positionId)
-      throw wrong('INVALID', 'body.reportsTo', '上级职位不能是它自己或它的下级。', 'It cannot report to itself or to one below it.')
+      throw validationError(
+        'INVALID',
+        'body.reportsTo',
+        '上级职位不能是它自己或它的下级。',
+        'It cannot report to itself or to one below it.',
+      )
   const hasTwin = all.positions.some((one) => one.unitId === unitId && one.name === body.name && one.abolishedOn === null)
   await putOwn(ctx, node, { table: 'cadres.position', id: positionId, first: { unitId }, hasTwin }, body, () => {
     const [unit, before] = [all.units.find(({ id }) => id === unitId)?.name ?? '', byId.get(positionId)]

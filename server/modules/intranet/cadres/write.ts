@@ -3,20 +3,20 @@ import * as contract from '#contract/intranet/cadres'
 import { factKinds, partOf, sexes } from '#contract/intranet/personnel'
 import {
   type Call,
-  cannot,
+  domainError,
   type Context,
   DomainError,
-  inTurn,
+  advisoryLock,
   type Node,
   type RawBuilder,
   save,
-  type Sentence,
-  sentAgain,
+  type LocalizedText,
+  checkIdempotency,
   type Services,
   sql,
-  wrong,
+  validationError,
 } from '#platform'
-import { amiss, given } from '#procedures'
+import { findViolation, given } from '#procedures'
 import { factForms } from '#procedures/intranet'
 import { dayOf } from '#rules'
 import { knowHeads, needsHead } from './approvals.ts'
@@ -37,14 +37,14 @@ const keptFacts = (ctx: Context, { county }: Node, which: RawBuilder<unknown>) =
 
 async function mustBeOpen(ctx: Context, office: Node, { kind, cadreId }: Kept): Promise<void> {
   if (partOf[kind] === 'SEALED' && (await findOpening(ctx, office, cadreId)) === undefined)
-    throw cannot('SEALED', '这一项已密封，请先申请开启。', 'This is sealed: ask for it to be opened first.')
+    throw domainError('SEALED', '这一项已密封，请先申请开启。', 'This is sealed: ask for it to be opened first.')
 }
 
 const isGuarded = ({ kind, decided, isSettled }: Kept) => decided || (isSettled && weighty.includes(kind))
 
 async function overfills(ctx: Context, office: Node, id: string, { positionId, until }: Said): Promise<boolean> {
   if (positionId === null || (until !== null && until < dayOf(ctx.now))) return false
-  await inTurn(ctx, `positions ${office.id}`)
+  await advisoryLock(ctx, `positions ${office.id}`)
   const full = sql`
     select from cadres.position p where county = ${office.county} and id = ${positionId} and (abolished_on is not null or places <= (
       select count(*) from cadres.fact f where f.county = p.county and f.node_id = p.node_id and f.kind = 'OFFICE' and f.position_id = p.id and f.id <> ${id}
@@ -63,7 +63,7 @@ async function takesHead(ctx: Context, office: Node, file: Cadre, id: string, be
 }
 
 /** A fact as the head who is asked reads it, with whatever it is linked to. */
-async function inWords(ctx: Context, { county }: Node, fact: Said | undefined): Promise<Sentence> {
+async function inWords(ctx: Context, { county }: Node, fact: Said | undefined): Promise<LocalizedText> {
   if (fact === undefined) return { zh: '（无）', en: '(nothing)' }
   const { kind, from, until, answers, unitId, positionId, kinId } = fact
   const { linked } = await ctx.get(sql<{ linked: string }>`
@@ -71,14 +71,14 @@ async function inWords(ctx: Context, { county }: Node, fact: Said | undefined): 
       (select name from cadres.position where county = ${county} and id = ${positionId}::uuid),
       (select name from cadres.file where county = ${county} and id = ${kinId}::uuid)) as linked`)
   const form = Object.entries(factForms[kind]).filter(([key]) => answers[key] !== undefined)
-  const say = (language: keyof Sentence, link: string) => {
+  const say = (language: keyof LocalizedText, link: string) => {
     const said = form.map(([key, { options }]) => options?.[String(answers[key])]?.[language] ?? String(answers[key]))
     return `${factKinds.words[kind][language]} ${from}–${until ?? ''} ${said.join(' ')}${linked && link}`
   }
   return { zh: say('zh', `（关联：${linked}）`), en: say('en', ` (linked to ${linked})`) }
 }
 
-const changeInWords = (name: string, before: Sentence, now: Sentence): Sentence => ({
+const changeInWords = (name: string, before: LocalizedText, now: LocalizedText): LocalizedText => ({
   zh: `改动${name}的档案：${before.zh} → ${now.zh}`,
   en: `Change the file of ${name}: ${before.en} → ${now.en}`,
 })
@@ -101,7 +101,7 @@ async function agreeOnFact(
   }
 }
 
-function whoInWords({ name, sex }: Pick<Cadre, 'name' | 'sex'>, also: readonly Sentence[]): Sentence {
+function whoInWords({ name, sex }: Pick<Cadre, 'name' | 'sex'>, also: readonly LocalizedText[]): LocalizedText {
   const all = [{ zh: name, en: name }, sexes.words[sex], ...also]
   return { zh: all.map(({ zh }) => zh).join('，'), en: all.map(({ en }) => en).join(', ') }
 }
@@ -129,7 +129,7 @@ export async function putCadre(ctx: Context, services: Services, { node, params,
   const before = version === undefined ? undefined : await getFile(ctx, node, id, true)
   if (!(await isOpened(ctx, node.county, id)))
     await agreeOnNewFile(ctx, services, node, now, { ...(await doubtsAbout(ctx, node, { id, ...now })), ...wish })
-  if (before !== undefined && sentAgain(before, {}, now, version) === undefined) {
+  if (before !== undefined && checkIdempotency(before, {}, now, version) === undefined) {
     const facts = await keptFacts(ctx, node, sql`cadre_id = ${id}`)
     const bornOn = (await factsOf(ctx, node, ['PARTICULARS'], [id])).at(-1)?.answers['bornOn']
     const { doubts, cadreIds } = await doubtsAbout(ctx, node, { id, ...now }, { bornOn })
@@ -149,7 +149,7 @@ export async function mustHave(ctx: Context, office: Node, table: string, field:
     (await ctx.find(sql`select from ${sql.table(table)} where county = ${office.county} and id = ${id} and node_id = ${office.id}`))
   )
     return
-  throw wrong('INVALID', field, '本级没有这一项，请从列表里选。', 'This office has no such thing: choose from the list.')
+  throw validationError('INVALID', field, '本级没有这一项，请从列表里选。', 'This office has no such thing: choose from the list.')
 }
 
 export async function putFact(ctx: Context, services: Services, { node, params, body }: Call<typeof contract.putFact>) {
@@ -157,17 +157,18 @@ export async function putFact(ctx: Context, services: Services, { node, params, 
   const { cadreId, factId: id } = params
   const { version, kind, from, until, positionId, kinId } = body
   const file = await getFile(ctx, node, cadreId, true)
-  const fault = amiss(factForms[kind], body.answers, { today: dayOf(ctx.now) })
-  if (fault !== undefined) throw wrong('INVALID', `body.answers.${fault.key}`, fault.sentence.zh, fault.sentence.en)
-  if (until !== null && until < from) throw wrong('INVALID', 'body.until', '结束日期不能早于开始日期。', 'It cannot end before it begins.')
+  const fault = findViolation(factForms[kind], body.answers, { today: dayOf(ctx.now) })
+  if (fault !== undefined) throw validationError('INVALID', `body.answers.${fault.key}`, fault.sentence.zh, fault.sentence.en)
+  if (until !== null && until < from)
+    throw validationError('INVALID', 'body.until', '结束日期不能早于开始日期。', 'It cannot end before it begins.')
   if (kind === 'OFFICE' && from > dayOf(ctx.now))
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.from',
       '还没有任职的不记入档案，请走选拔任用。',
       'An office is written down once it is held: move an appointment.',
     )
-  if (kinId === cadreId) throw wrong('INVALID', 'body.kinId', '亲属不能是本人。', 'Nobody is their own relative.')
+  if (kinId === cadreId) throw validationError('INVALID', 'body.kinId', '亲属不能是本人。', 'Nobody is their own relative.')
   await mustHave(ctx, node, 'cadres.unit', 'body.unitId', body.unitId)
   await mustHave(ctx, node, 'cadres.position', 'body.positionId', positionId)
   await mustHave(ctx, node, 'cadres.file', 'body.kinId', kinId)
@@ -180,7 +181,7 @@ export async function putFact(ctx: Context, services: Services, { node, params, 
   const before = kept?.sealed ? { ...kept, answers: JSON.parse(secrets.open(kept.sealed)) as Fact['answers'] } : kept
   if (
     before !== undefined &&
-    sentAgain(before, { cadreId, kind }, { from, until, answers, unitId, positionId, kinId }, version) !== undefined
+    checkIdempotency(before, { cadreId, kind }, { from, until, answers, unitId, positionId, kinId }, version) !== undefined
   )
     return { id, version: before.version }
   if (before === undefined && version !== undefined) throw new DomainError('NOT_FOUND')

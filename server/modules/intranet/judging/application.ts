@@ -1,9 +1,9 @@
 /** An application inside: how it arrives, is read, and comes to stand by its seats. */
 import type { judgingStates, reviewerVerdicts } from '#contract/intranet/judging'
 import type { Stream } from '#modules/core/exchange'
-import { cannot, type Context, insert, type Node, type RawBuilder, type Services, sql } from '#platform'
+import { domainError, type Context, insert, type Node, type RawBuilder, type Services, sql } from '#platform'
 import { tracks } from '#procedures/definitions'
-import { count, everywhere, type Sentence } from '#rules'
+import { count, nationalDefault, type LocalizedText } from '#rules'
 import { type Application, applications } from '#modules/public-services/talents'
 
 export type State = (typeof judgingStates)[number]
@@ -23,8 +23,8 @@ export interface Judged {
 }
 
 export const saidIn = ({ secrets }: Keys, sealed: Buffer): Application => JSON.parse(secrets.open(sealed)) as Application
-export const trackOf = ({ track }: Application): Sentence => tracks[track]?.words ?? { zh: track, en: track }
-export const leastVerdicts = (): number => count('TALENT-REVIEW', 'min', everywhere)
+export const trackOf = ({ track }: Application): LocalizedText => tracks[track]?.words ?? { zh: track, en: track }
+export const leastVerdicts = (): number => count('TALENT-REVIEW', 'min', nationalDefault)
 export const isVerdict = ({ verdict }: { verdict: Verdict | null }): boolean => verdict !== null && verdict !== 'ASIDE'
 
 /** SQL: the row of this alias is the office's own, and not that of one below. */
@@ -50,8 +50,8 @@ export async function readJudged(ctx: Context, keys: Keys, office: Pick<Node, 'c
 
 /** @throws DomainError WRONG_STATE */
 export function mustBeUndecided({ state }: Judged): void {
-  if (state === 'WITHDRAWN') throw cannot('WRONG_STATE', '这份申报已经撤回，不用再评。', 'It was withdrawn, and needs no review.')
-  if (!undecided.includes(state)) throw cannot('WRONG_STATE', '这份申报已经审定，不能再改。', 'It has been decided, and stays so.')
+  if (state === 'WITHDRAWN') throw domainError('WRONG_STATE', '这份申报已经撤回，不用再评。', 'It was withdrawn, and needs no review.')
+  if (!undecided.includes(state)) throw domainError('WRONG_STATE', '这份申报已经审定，不能再改。', 'It has been decided, and stays so.')
 }
 
 /** After its seats have changed: with too few it is the office's again, and once all have answered the head's. */
@@ -81,7 +81,7 @@ export const arriving: Stream<Application> = {
       select county, path from organisations.organisation
       where county = ${`${said.number.slice(0, 2)}0000`} and kind = 'LOCAL_COMMITTEE' and dissolved_on is null order by path limit 1`)
     if (office === undefined)
-      throw cannot(
+      throw domainError(
         'WRONG_STATE',
         '内网还没有省委这个组织，请先导入组织。',
         'The provincial committee is not known here; import the tree first.',

@@ -4,14 +4,14 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { eraseCase, getMyCase, moveMyCase } from '#contract/core/cases'
 import * as contract from '#contract/intranet/judging'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { carry, pair } from '../../../test/exchange.ts'
 import { deskAt, fillOffices } from '../../../test/offices.ts'
 import { applyAsTalent, checkTalent, reviewAll, reviewerAt, type TalentDesks, talentDesks } from '../../../test/talent.ts'
 
-let outer: OpenTestHouse
-let inner: OpenTestHouse
+let outer: TestApp
+let inner: TestApp
 let desks: TalentDesks
 let organisationId: string
 let officer: Person
@@ -19,8 +19,8 @@ let head: Person
 let reviewers: [Person, Person, Person, Person]
 
 beforeAll(async () => {
-  outer = await openTestHouse()
-  inner = await openTestHouse([], { zone: 'intranet' })
+  outer = await createTestApp()
+  inner = await createTestApp([], { zone: 'intranet' })
   await fillOffices(outer)
   await pair(outer, inner)
   desks = await talentDesks(outer)

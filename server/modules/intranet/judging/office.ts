@@ -4,8 +4,8 @@ import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, innerRoles } from '#contract/roles'
 import { send } from '#modules/core/exchange'
 import {
-  cannot,
-  comesAfter,
+  domainError,
+  afterCursor,
   type Context,
   DomainError,
   holdersOf,
@@ -16,9 +16,9 @@ import {
   pageOf,
   type Services,
   sql,
-  wrong,
+  validationError,
 } from '#platform'
-import { blinded, conflictOf, nameLeftIn, type Sentence } from '#rules'
+import { blinded, conflictOf, nameLeftIn, type LocalizedText } from '#rules'
 import { results } from '#modules/public-services/talents'
 import {
   isAt,
@@ -42,7 +42,7 @@ export async function listJudged(ctx: Context, keys: Keys, office: Node, query: 
   const rows = await ctx.query(sql<{ id: string; state: State; sealed: Buffer; key: string }>`
     select id, state, said_sealed as sealed, ${keyOfMoment(sql`arrived_at`)} as key from judging.application a
     where ${isAt('a', office)} and (state = any(${undecided}::text[])) = ${isOpen}
-      and ${comesAfter(query.cursor, { at: sql`arrived_at`, id: sql`id`, rising: isOpen })}
+      and ${afterCursor(query.cursor, { at: sql`arrived_at`, id: sql`id`, rising: isOpen })}
     order by ${isOpen ? sql`arrived_at, id` : sql`arrived_at desc, id desc`} limit ${query.limit + 1}`)
   const { items, next } = pageOf(rows, query.limit)
   const shown = items.map(({ sealed, ...row }) => rowOf({ ...row, said: saidIn(keys, sealed) }))
@@ -65,9 +65,9 @@ async function readOthers(ctx: Context, keys: Keys, office: Node, id: string): P
   return judged
 }
 
-const undeclared: Sentence = { zh: '还没有申明单位', en: 'has not declared a unit yet' }
-const ofOffice: Sentence = { zh: '做人事工作，看得到姓名', en: 'works for the office, and reads names' }
-const gone: Sentence = { zh: '已不是评审专家', en: 'is a reviewer no more' }
+const undeclared: LocalizedText = { zh: '还没有申明单位', en: 'has not declared a unit yet' }
+const ofOffice: LocalizedText = { zh: '做人事工作，看得到姓名', en: 'works for the office, and reads names' }
+const gone: LocalizedText = { zh: '已不是评审专家', en: 'is a reviewer no more' }
 
 /** The experts of the office and whoever has a seat, each with what speaks against them. */
 async function reviewersFor(ctx: Context, keys: Keys, office: Node, { said, seats }: Judged) {
@@ -116,18 +116,33 @@ export async function putReviewers(
   mustBeUndecided(judged)
   const left = nameLeftIn(text, said)
   if (left !== undefined)
-    throw wrong('INVALID', 'body.text', `里面还有“${left}”，请改成“某某”，或换个说法。`, `“${left}” still stands in it; take it out.`)
+    throw validationError(
+      'INVALID',
+      'body.text',
+      `里面还有“${left}”，请改成“某某”，或换个说法。`,
+      `“${left}” still stands in it; take it out.`,
+    )
   if (seats.some(isVerdict) && text !== judged.text)
-    throw wrong('INVALID', 'body.text', '已经有专家按这份材料写了意见，材料不能再改。', 'Somebody has judged this text, so it stays.')
+    throw validationError(
+      'INVALID',
+      'body.text',
+      '已经有专家按这份材料写了意见，材料不能再改。',
+      'Somebody has judged this text, so it stays.',
+    )
   const known = await reviewersFor(ctx, keys, office, judged)
   for (const one of asked) {
     const { name = '', conflict = gone } = known.find(({ accountId }) => accountId === one) ?? {}
     if (conflict !== null)
-      throw wrong('INVALID', 'body.reviewers', `${name}${conflict.zh}，请换一位。`, `${name} ${conflict.en}; choose another.`.trim())
+      throw validationError(
+        'INVALID',
+        'body.reviewers',
+        `${name}${conflict.zh}，请换一位。`,
+        `${name} ${conflict.en}; choose another.`.trim(),
+      )
   }
   const [have, least] = [asked.length + seats.filter(isVerdict).length, leastVerdicts()]
   if (have < least)
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.reviewers',
       `至少要${least}位专家，现在${have}位，请再选。`,
@@ -157,11 +172,11 @@ export async function decide(ctx: Context, services: Services, office: Node, id:
   const given = judged.seats.filter(isVerdict)
   if (judged.state !== 'TO_DECIDE') {
     const zh = `请到的专家都写了意见、至少${leastVerdicts()}份，才能审定；现在有${given.length}份。`
-    throw cannot('WRONG_STATE', zh, `All who were asked answer first, ${leastVerdicts()} at least; ${given.length} have.`)
+    throw domainError('WRONG_STATE', zh, `All who were asked answer first, ${leastVerdicts()} at least; ${given.length} have.`)
   }
   const reviewed = isOneOf({ accounts: given.map(({ accountId }) => accountId) })
   if (await ctx.find(sql`select from platform.account a where a.id = ${ctx.account.id} and ${reviewed}`))
-    throw cannot('SAME_PERSON', '您评审过这份申报，须由另一位负责人审定。', 'You have reviewed it; another head decides.')
+    throw domainError('SAME_PERSON', '您评审过这份申报，须由另一位负责人审定。', 'You have reviewed it; another head decides.')
   await ctx.query(sql`update judging.application set state = ${state} where county = ${office.county} and id = ${id}`)
   await send(ctx, services, results, id, { number: judged.said.number, chosen })
   ctx.happened('judging.application.decided', office, id)

@@ -1,7 +1,7 @@
 /** A reviewer's part. They read the blinded text and their own verdict, and learn nothing of applicant or colleagues. */
 import type * as contract from '#contract/intranet/judging'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { type Context, DomainError, type Node, put, sql, wrong } from '#platform'
+import { type Context, DomainError, type Node, put, sql, validationError } from '#platform'
 import { conflictOf } from '#rules'
 import {
   isAt,
@@ -98,6 +98,6 @@ export async function putVerdict(
   if (own?.verdict === verdict && own.opinion === opinion) return
   if (own === undefined || own.verdict === 'ASIDE') throw new DomainError('NOT_FOUND')
   mustBeUndecided(judged)
-  if (verdict !== 'ASIDE' && opinion.trim() === '') throw wrong('INVALID', 'body.opinion', '请写几句理由。', 'Give your reasons.')
+  if (verdict !== 'ASIDE' && opinion.trim() === '') throw validationError('INVALID', 'body.opinion', '请写几句理由。', 'Give your reasons.')
   await answer(ctx, keys, office, judged, verdict, opinion)
 }

@@ -1,17 +1,17 @@
 /** On 今天: one line for each kind of work, without names, whose button opens the first that waits. */
 import { holds } from '#contract/roles'
-import { type Context, type Sentence, sql, type Task, type TasksOf } from '#platform'
+import { type Context, type LocalizedText, sql, type Task, type TasksOf } from '#platform'
 import { isAt, type Keys, saidIn, type State } from './application.ts'
 import { findDeclared, ownSeats } from './reviewer.ts'
 
-const say = (zh: string, en: string): Sentence => ({ zh, en })
+const say = (zh: string, en: string): LocalizedText => ({ zh, en })
 
 function taskOf(
   { post }: Context,
   kind: string,
   page: string,
   due: string | null,
-  [title, note, act]: [Sentence, Sentence, Sentence],
+  [title, note, act]: [LocalizedText, LocalizedText, LocalizedText],
 ): Task {
   return { key: `${kind} ${post.node.id}`, kind, title, note, act, href: `/console/${page}`, postId: post.id, since: null, due }
 }
@@ -37,7 +37,12 @@ async function ofReviewer(ctx: Context): Promise<Task[]> {
     )
 }
 
-async function ofOffice(ctx: Context, keys: Keys, state: State, words: (n: number) => [Sentence, Sentence, Sentence]): Promise<Task[]> {
+async function ofOffice(
+  ctx: Context,
+  keys: Keys,
+  state: State,
+  words: (n: number) => [LocalizedText, LocalizedText, LocalizedText],
+): Promise<Task[]> {
   const rows = await ctx.query(sql<{ id: string; dueOn: string | null; sealed: Buffer }>`
     select id, due_on, said_sealed as sealed from judging.application a where ${isAt('a', ctx.post.node)} and state = ${state} order by due_on, id`)
   const waiting = rows.filter(({ sealed }) => saidIn(keys, sealed).name !== ctx.account.name)

@@ -1,8 +1,8 @@
 /** What is decided about one civil servant. Each is judged when it is written down, and again when it is approved: the same function, under the office's lock. */
 import { accountsNear, addFact, endFact, exported, type Fact, getFile, isNearAny, look, type NewFact } from '#modules/intranet/cadres'
-import type { Consequences } from '#modules/core/cases'
+import type { StepHooks } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
-import { type Context, DomainError, inTurn, type Node, type Sentence, type Services, wrong } from '#platform'
+import { type Context, DomainError, advisoryLock, type Node, type LocalizedText, type Services, validationError } from '#platform'
 import { type Answers, type Chosen, dueAfter, stateOf, timeOf } from '#procedures'
 import { addDays, cite, dated, dayOf } from '#rules'
 import { type Grade, grades, roomFor } from '#rules/grades'
@@ -20,9 +20,9 @@ export interface Judged {
 /** @throws DomainError naming the answer that stands against it */
 export type Judge = (ctx: Context, office: Node, answers: Answers) => Promise<Judged>
 
-export const refusal = (field: string, { zh, en }: Sentence) => wrong('WRONG_STATE', `body.answers.${field}`, zh, en)
+export const refusal = (field: string, { zh, en }: LocalizedText) => validationError('WRONG_STATE', `body.answers.${field}`, zh, en)
 export const idIn = (answers: Answers, field: string): string => (answers[field] as Chosen).entryId
-export const together = (lines: readonly Sentence[]): Sentence => ({
+export const together = (lines: readonly LocalizedText[]): LocalizedText => ({
   zh: lines.map(({ zh }) => zh).join('。'),
   en: lines.map(({ en }) => en).join('. '),
 })
@@ -47,7 +47,7 @@ async function officeOf(ctx: Context, organisationId: string | null): Promise<No
 }
 
 /** The consequences of a definition that is judged so. */
-export const judgedBy = (judge: Judge): Partial<Consequences> => ({
+export const judgedBy = (judge: Judge): Partial<StepHooks> => ({
   async opens(ctx, services, { organisation }, answers) {
     if (organisation === null) throw new DomainError('NOT_FOUND')
     // First, since a refusal tells of the file too.
@@ -62,7 +62,7 @@ export const judgedBy = (judge: Judge): Partial<Consequences> => ({
   async moved(ctx, _services, { organisationId, life }, added) {
     if (added.length === 0 || stateOf(life) !== 'APPROVED') return
     const office = await officeOf(ctx, organisationId)
-    await inTurn(ctx, `servants of ${office.id}`)
+    await advisoryLock(ctx, `servants of ${office.id}`)
     const { about, ends, adds = [] } = await judge(ctx, office, life.answers)
     for (const id of about.toSorted()) await getFile(ctx, office, id, true)
     for (const fact of ends?.facts ?? []) if (fact && ends) await endFact(ctx, office, fact.id, ends.until)
@@ -99,14 +99,14 @@ const newRegistration = ({ id }: Person, way: unknown, answers: Answers): NewFac
 })
 const everything = (person: Person) => [person.registration, person.graded, ...person.offices]
 
-function mustHaveRoom(staff: Staff, unitId: string | null, now: Grade | null, to: Grade, field: string): Sentence {
+function mustHaveRoom(staff: Staff, unitId: string | null, now: Grade | null, to: Grade, field: string): LocalizedText {
   const { met, sentence } = roomFor(quotaAt(staff, unitId), now, to)
   if (!met) throw refusal(field, { zh: `${sentence.zh}。`, en: `${sentence.en}.` })
   return sentence
 }
 
 /** Kin may serve in one unit, though not in every post, and no post is named here: so the office says how they are kept apart, and the head reads it. */
-function mustAvoid(staff: Staff, person: Person, unit: { id: string; name: string }, answers: Answers): Sentence[] {
+function mustAvoid(staff: Staff, person: Person, unit: { id: string; name: string }, answers: Answers): LocalizedText[] {
   const names = kinAt(staff, person, unit.id).map(({ name }) => name)
   if (names.length === 0) return []
   const law = cite('CADRE-AVOID', staff)
@@ -120,7 +120,7 @@ function mustAvoid(staff: Staff, person: Person, unit: { id: string; name: strin
 }
 
 /** Whoever comes into a unit needs a place in its establishment and in its quota, and keeps clear of kin. */
-function mustFit(staff: Staff, person: Person, answers: Answers, grade: Grade | null): Sentence {
+function mustFit(staff: Staff, person: Person, answers: Answers, grade: Grade | null): LocalizedText {
   const unit = staff.units.find(({ id }) => id === idIn(answers, 'unit'))
   if (unit === undefined || unit.kind === 'INSTITUTION')
     throw refusal('unit', { zh: '事业单位不登记公务员，请选一个机关。', en: 'An institution has no civil servants: choose an organ.' })

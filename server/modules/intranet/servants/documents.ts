@@ -1,8 +1,8 @@
 /** 公务员登记表, made from the file. */
 import { look, unitsOf } from '#modules/intranet/cadres'
 import { levels, sexes } from '#contract/intranet/personnel'
-import { type Cell, centred, fileName, fonts, Sheet } from '#modules/portal/papers'
-import { cannot, type Context, type Node, type Services } from '#platform'
+import { type Cell, centred, fileName, fonts, PdfDocument } from '#modules/portal/papers'
+import { domainError, type Context, type Node, type Services } from '#platform'
 import { dayOf } from '#rules'
 import { grades } from '#rules/grades'
 import { latest, leading, optionsOf, personOn, said, trialOf } from './people.ts'
@@ -17,7 +17,7 @@ export async function registrationPaper(ctx: Context, services: Services, office
   const person = personOn(file, file.facts, dayOf(ctx.now))
   const { registration, facts } = person
   if (registration === undefined || trialOf(person, office.county) !== null)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '登记以后才有登记表；新录用的在任职定级以后。',
       'The form follows registration, and for a recruit the end of probation.',
@@ -66,7 +66,7 @@ export async function registrationPaper(ctx: Context, services: Services, office
     cells('登记文号', said(registration, 'paper')),
   ]
   return async () => {
-    const sheet = new Sheet(await fonts(), { title, foot: file.watermark, at: ctx.now })
+    const sheet = new PdfDocument(await fonts(), { title, foot: file.watermark, at: ctx.now })
     sheet.title(title)
     sheet.table([94, 130, 94, 130], short)
     sheet.table([94, 354], long)

@@ -2,16 +2,16 @@
 import { exported } from '#modules/intranet/cadres'
 import { levels, unitKinds } from '#contract/intranet/personnel'
 import { type Column, excel, fileName, workbook } from '#modules/portal/papers'
-import type { Context, Node, Sentence } from '#platform'
+import type { Context, Node, LocalizedText } from '#platform'
 import { addYears, dated } from '#rules'
 import { grades } from '#rules/grades'
 import { latest, leading, optionsOf, type Person, personOn, retirementFor, said, staffOn, trialOf } from './people.ts'
 
-const say = (zh: string, en = zh): Sentence => ({ zh, en })
+const say = (zh: string, en = zh): LocalizedText => ({ zh, en })
 const bands = [30, 35, 40, 45, 50, 55]
 const yearsAhead = 5
 
-function row(words: Sentence, people: readonly Person[]) {
+function row(words: LocalizedText, people: readonly Person[]) {
   const women = people.filter(({ sex }) => sex === 'FEMALE').length
   const minorities = people.filter((person) => !['', '01'].includes(said(latest(person, 'PARTICULARS'), 'ethnicity'))).length
   return { words, all: people.length, women, minorities }
@@ -19,9 +19,9 @@ function row(words: Sentence, people: readonly Person[]) {
 
 /** The rows that are not empty, in the order of `names`; whoever fits none stands last, so that each table sums to the whole. */
 function table(
-  words: Sentence,
+  words: LocalizedText,
   people: readonly Person[],
-  names: Readonly<Record<string, Sentence>>,
+  names: Readonly<Record<string, LocalizedText>>,
   keyOf: (person: Person) => unknown,
   rest = say('未登记', 'Not on record'),
 ) {
@@ -95,7 +95,7 @@ export async function figuresOn(ctx: Context, office: Node, on: string) {
   return { tables: tables.filter(({ rows }) => rows.length > 0) }
 }
 
-const columns: Column<ReturnType<typeof row> & { of: Sentence }>[] = [
+const columns: Column<ReturnType<typeof row> & { of: LocalizedText }>[] = [
   { head: '类别', width: 22, value: ({ of }) => of.zh },
   { head: '项目', width: 26, value: ({ words }) => words.zh },
   { head: '人数', width: 10, format: '0', value: ({ all }) => all },

@@ -1,5 +1,5 @@
 /** Civil servants 公务员: grades, the yearly assessment and statistics. It keeps nothing itself: all is facts in the files of `cadres`. Intranet only. */
-import { consequences, finders } from '#modules/core/cases'
+import { stepHooks, finders } from '#modules/core/cases'
 import * as contract from '#contract/intranet/servants'
 import { handlePaper } from '#modules/portal/papers'
 import { handle, type Module } from '#platform'
@@ -24,9 +24,9 @@ export const servants: Module = {
   provides() {
     finders.set('servants.people', findPeople)
     finders.set('servants.units', findUnits)
-    for (const [code, judge] of Object.entries(judges)) consequences.set(code, judgedBy(judge))
+    for (const [code, judge] of Object.entries(judges)) stepHooks.set(code, judgedBy(judge))
     // Only its own page can fill in a sheet.
-    consequences.set('yearly-assessment', { ...judgedBy(judgeSheet), isOffered: () => Promise.resolve(false) })
+    stepHooks.set('yearly-assessment', { ...judgedBy(judgeSheet), isOffered: () => Promise.resolve(false) })
   },
   seed,
 }

@@ -4,7 +4,7 @@ import type { Finder } from '#modules/core/cases'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import type { listServants } from '#contract/intranet/servants'
-import { type Context, type Node, type Sentence, sql, type Task, type TasksOf } from '#platform'
+import { type Context, type Node, type LocalizedText, sql, type Task, type TasksOf } from '#platform'
 import { addMonths, dayOf } from '#rules'
 import { grades, roomFor } from '#rules/grades'
 import { openCases, type Person, prospectFor, quotaAt, retirementFor, said, staffOn, trialOf, unfitOf } from './people.ts'
@@ -63,7 +63,7 @@ export const tasks: TasksOf = async (ctx) => {
   const { staff, cases, open, servants } = await readFor(ctx, office)
   const { on, at } = staff
   const isFree = ({ id }: { id: string }) => !cases.some(({ aboutId }) => aboutId === id)
-  const task = (what: string, title: Sentence, note: Sentence, href: string, due: string | null = null): Task => {
+  const task = (what: string, title: LocalizedText, note: LocalizedText, href: string, due: string | null = null): Task => {
     return {
       key: `servants ${what} ${office.id}`,
       kind: `servants.${what}`,
@@ -77,7 +77,7 @@ export const tasks: TasksOf = async (ctx) => {
     }
   }
   const found: Task[] = []
-  const remind = (view: string, zh: string, en: string, note: Sentence, due: readonly { id: string }[]) => {
+  const remind = (view: string, zh: string, en: string, note: LocalizedText, due: readonly { id: string }[]) => {
     const href = `/console/servants?view=${view}${due.length === 1 ? `&servant=${due[0]?.id}` : ''}`
     if (due.length > 0) found.push(task(view, { zh: `${due.length}名公务员${zh}`, en: `${en}: ${due.length}` }, note, href))
   }

@@ -1,6 +1,6 @@
 /** The people of an office as their facts have them on one day, and what the rules make of them. */
 import { type Cadre, type Fact, factsOf, filesOf, kinAmong, unitsOf } from '#modules/intranet/cadres'
-import { type Context, type Node, type Sentence, sql } from '#platform'
+import { type Context, type Node, type LocalizedText, sql } from '#platform'
 import { factForms, ofServants } from '#procedures/intranet'
 import { addDays } from '#rules'
 import { type Grade, type Outcome, prospectOf, quotaOf, recruitUntil, retirementOf, sanctionUntil, unfitMeans } from '#rules/grades'
@@ -24,7 +24,7 @@ const kinds = ['PARTICULARS', 'OFFICE', 'GRADE', 'REGISTRATION', 'EDUCATION', 'A
 /** An answer that is a text; empty where there is none. */
 export const said = (fact: Fact | undefined, key: string): string => (fact?.answers[key] as string | undefined) ?? ''
 export const latest = ({ facts }: Person, kind: Fact['kind']): Fact | undefined => facts.findLast((fact) => fact.kind === kind)
-export const optionsOf = (kind: Fact['kind'], key: string): Readonly<Record<string, Sentence>> => factForms[kind][key]?.options ?? {}
+export const optionsOf = (kind: Fact['kind'], key: string): Readonly<Record<string, LocalizedText>> => factForms[kind][key]?.options ?? {}
 export const leading = ({ offices }: Person): Fact[] => offices.filter((office) => said(office, 'level') !== 'STAFF')
 
 export function personOn(file: Cadre, all: readonly Fact[], on: string): Person {
@@ -95,7 +95,7 @@ export const prospectFor = (person: Person, on: string) =>
   prospectOf({ held: heldBy(person), outcomes: person.outcomes, holds: sanctionsOf(person) }, on)
 
 /** What must follow from the latest assessment, until a grade or an office that began after its year shows that it has. */
-export function unfitOf(person: Person): Sentence | null {
+export function unfitOf(person: Person): LocalizedText | null {
   const year = Math.max(...Object.keys(person.outcomes).map(Number))
   if (person.outcomes[year] !== 'UNFIT') return null
   const again = person.outcomes[year - 1] === 'UNFIT'

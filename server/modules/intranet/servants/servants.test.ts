@@ -8,15 +8,15 @@ import { getCasePaper } from '#contract/core/caseDocuments'
 import * as cases from '#contract/core/cases'
 import * as servants from '#contract/intranet/servants'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { type Node, setClock } from '#platform'
 import type { Answers, Chosen } from '#procedures'
 import { openFile, writeFact } from '../../../test/cadres.ts'
-import { doWhole } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/passTime.ts'
 import { readPdf } from '../../../test/pdf.ts'
 import { opening, stepIn, takeIn } from '../../../test/standing.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let office: Node
 let officer: Person
 let head: Person
@@ -25,19 +25,19 @@ let params: { organisationId: string }
 /** It is noon of that day, and what was due has happened. */
 async function on(day: string) {
   setClock(new Date(`${day}T12:00:00+08:00`))
-  ;[officer, head] = await Promise.all([officer.elsewhere(home.house), head.elsewhere(home.house)])
-  await doWhole(home.house, 'cases.keepTime')
+  ;[officer, head] = await Promise.all([officer.elsewhere(testApp.app), head.elsewhere(testApp.app)])
+  await runJobToEnd(testApp.app, 'cases.keepTime')
 }
 
 beforeAll(async () => {
-  home = await openTestHouse(undefined, { zone: 'intranet' })
+  testApp = await createTestApp(undefined, { zone: 'intranet' })
   setClock(new Date('2026-02-01T12:00:00+08:00'))
-  office = home.node('甲县委')
+  office = testApp.node('甲县委')
   params = { organisationId: office.id }
-  officer = await home.signIn('PERSONNEL_OFFICER', office, { name: '陈思远' })
-  head = await home.signIn('PERSONNEL_HEAD', office, { name: '罗文英' })
+  officer = await testApp.signIn('PERSONNEL_OFFICER', office, { name: '陈思远' })
+  head = await testApp.signIn('PERSONNEL_HEAD', office, { name: '罗文英' })
 })
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 const chosen = (entryId: string, name: string): Chosen => ({ entryId, name, organisationId: office.id })
 
@@ -50,7 +50,7 @@ async function unitOf(name: string, establishment: number) {
 
 /** Somebody who has served since 2015, and was 称职 in 2024 and 2025. */
 const servant = (name: string, unit: Chosen, grade = 'CLERK_1', from = '2024-02-29') =>
-  home.inside(async (ctx) => {
+  testApp.inside(async (ctx) => {
     const { id: cadreId } = await putFile(ctx, office, randomUUID(), { name, sex: 'FEMALE', memberId: null })
     await addFact(ctx, office, [
       { cadreId, kind: 'PARTICULARS', from, answers: { bornOn: '1972-10-08', ethnicity: '22', health: '高血压' } },
@@ -198,8 +198,8 @@ test('nobody sees or decides what concerns a relative, and another office nothin
   expect((await head.refusal(cases.getCase, { params: { ...params, caseId } })).code).toBe('NOT_FOUND')
   expect((await head.call(servants.listServants, { params, query: { unitId: unit.entryId } })).items).toEqual([])
   expect((await head.refusal(servants.getYearlySheet, { params: { ...params, unitId: unit.entryId, year: 2025 } })).code).toBe('OWN_FILE')
-  const elsewhere = home.node('甲镇党委')
-  const stranger = await home.signIn('PERSONNEL_OFFICER', elsewhere)
+  const elsewhere = testApp.node('甲镇党委')
+  const stranger = await testApp.signIn('PERSONNEL_OFFICER', elsewhere)
   expect((await stranger.refusal(cases.openCase, opening(elsewhere, 'grade-promotion', promotion(person)))).status).toBe(400)
 })
 
@@ -207,7 +207,7 @@ test('a head who comes later does not refuse their own dismissal', async () => {
   await on('2026-07-01')
   const person = await servant('苏梅', await unitOf('商务局', 5))
   const caseId = await ask('servant-change', { person, what: 'DISMISSED', on: '2026-07-01', grounds: '旷工' })
-  const later = await home.signIn('PERSONNEL_HEAD', office, { name: '苏梅' })
+  const later = await testApp.signIn('PERSONNEL_HEAD', office, { name: '苏梅' })
   expect((await later.ask(cases.takeStep, await stepIn(head, office, caseId, 'refuse', { reason: '不同意' }))).status).toBe(404)
 })
 

@@ -13,7 +13,7 @@ import { putChange } from '#contract/directory/organisations'
 import { getPaper } from '#contract/portal/papers'
 import { amendGathering } from '#contract/party-life/record'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { changeStanding } from '#modules/directory/members'
 import { sql } from '#platform'
 import { addDays, addMonths, dated, dayOf } from '#rules'
@@ -33,22 +33,22 @@ import {
   stepAs,
   takeAdmissionStep as take,
 } from '../../../test/admission.ts'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { memberBody } from '../../../test/membership.ts'
 import { readPdf } from '../../../test/pdf.ts'
 import type { Person } from '../../../test/person.ts'
 import { smallTree } from '../../../test/tree.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let at: Admitting
 let beside: Admitting
 const today = dayOf(new Date())
 
 async function staffed(name: string, admin: Person, members: number): Promise<Admitting> {
-  await place.addMembers(name, members)
-  const secretary = await place.signIn('BRANCH_SECRETARY', name, { name: `${name[0]}书记` })
-  const recorder = await place.signIn('RECORDER', name, { name: `${name[0]}委员` })
-  return { house: place.house, branch: place.node(name), committee: place.node('甲镇党委'), secretary, recorder, admin }
+  await testApp.addMembers(name, members)
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', name, { name: `${name[0]}书记` })
+  const recorder = await testApp.signIn('RECORDER', name, { name: `${name[0]}委员` })
+  return { app: testApp.app, branch: testApp.node(name), committee: testApp.node('甲镇党委'), secretary, recorder, admin }
 }
 
 // Each takes several people through dozens of steps.
@@ -56,17 +56,17 @@ vi.setConfig({ testTimeout: 180_000 })
 
 beforeAll(async () => {
   const below = { above: '甲镇党委', county: '532530' }
-  place = await openTestHouse([
+  testApp = await createTestApp([
     ...smallTree,
     { name: '临时党支部', kind: 'TEMP_BRANCH', ...below },
     { name: '丁村党支部', kind: 'BRANCH', ...below },
   ])
-  const admin = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  const admin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
   at = await staffed('甲村党支部', admin, 6)
   beside = await staffed('乙村党支部', admin, 3)
   await receiveBooks(at)
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const refused = async (...step: Parameters<typeof stepAs>) => {
   const { person, asked } = await stepAs(...step)
@@ -114,11 +114,11 @@ test('an applicant becomes a full member, sees their own way, and the file is wh
   expect(await tasksOf(beside.recorder)).toContain('发展党员：刀玉香，培养教育考察')
   expect(await refused(beside, id, 'propose', { proposedOn: '2023-01-30', heard: '同意。' })).toContain('最早2023年1月31日')
 
-  const own = await signInAsApplicant(place.house, '刀玉香', phone)
+  const own = await signInAsApplicant(testApp.app, '刀玉香', phone)
   const mine = await own.call(contract.getMyAdmission)
   expect(mine).toMatchObject({ organisationName: '乙村党支部', next: { number: 6 }, ask: [{ words: { zh: '培养联系人' } }] })
   expect(JSON.stringify(mine), 'nothing of what was written about them').not.toContain('橡胶')
-  expect(await (await signInAsApplicant(place.house, '刀玉香', '19800000002')).call(contract.getMyAdmission)).toBeNull()
+  expect(await (await signInAsApplicant(testApp.app, '刀玉香', '19800000002')).call(contract.getMyAdmission)).toBeNull()
 
   await goOn(beside, id, 11)
   expect(await refused(beside, id, 'train', { trainedOn: '2023-02-01', days: 2, hours: 23 })).toContain('不到3天或24学时')
@@ -217,7 +217,7 @@ describe('meetings', () => {
 
     const body = { field: 'votes' as const, of: agenda[0]?.id ?? '', new: '1 3 0', reason: '票数抄错了' }
     const amendment = { params: { ...params, amendmentId: randomUUID() }, body }
-    await agreed(at.admin, () => at.secretary.call(amendGathering, amendment))
+    await withApproval(at.admin, () => at.secretary.call(amendGathering, amendment))
     await goOn(at, third, 17)
     expect(await refused(at, third, 'approve', { approvedOn: '2023-04-01' })).toContain('更正以后')
   })
@@ -230,7 +230,7 @@ describe('meetings', () => {
     const { facts } = await goOn(at, second, 17)
     expect(await refused(at, second, 'approve', { approvedOn: '2023-10-01', delay: '忘了' })).toContain('重新履行入党手续')
     await take(at, second, 'redo', { returnedOn: '2023-10-01', reason: '超过六个月' })
-    await settleAdmissions(place.house)
+    await settleAdmissions(testApp.app)
     expect(await readAdmission(at, second), 'the old meetings decide nothing').toMatchObject({
       next: { number: 12 },
       returned: '超过六个月',
@@ -266,7 +266,7 @@ test('nobody applies in two branches, but whoever has left may apply again; a te
   expect((await beside.secretary.refusal(openCase, opening(beside, '罗小梅', today, number))).detail).toContain('只能在一个支部申请')
   await take(at, id, 'leave', { why: 'OWN' })
   expect(await apply(beside, '罗小梅', today, number)).toMatchObject({ state: 'APPLIED', next: { latest: { day: addMonths(today, 1) } } })
-  const temporary = { ...at, branch: place.node('临时党支部'), secretary: await place.signIn('BRANCH_SECRETARY', '临时党支部') }
+  const temporary = { ...at, branch: testApp.node('临时党支部'), secretary: await testApp.signIn('BRANCH_SECRETARY', '临时党支部') }
   expect((await temporary.secretary.refusal(openCase, opening(temporary, '马永福', today))).detail).toContain('不能发展党员')
 })
 
@@ -286,8 +286,8 @@ test('whoever was disqualified applies again, elsewhere too and not before that 
   const ended = async (name: string, kind: 'DISQUALIFIED' | 'DIED', phone: string) => {
     const identityNumber = numberOfApplicant()
     const memberId = await onRoster(at, { name, identityNumber, stage: 'PROBATIONARY', joinedOn: '2023-01-10' })
-    const own = await place.signIn('MEMBER', at.branch, { name, memberId, phone })
-    await place.inside((ctx) => changeStanding(ctx, place.house.services, at.branch.county, memberId, { kind, on: today, paper: '' }))
+    const own = await testApp.signIn('MEMBER', at.branch, { name, memberId, phone })
+    await testApp.inside((ctx) => changeStanding(ctx, testApp.app.services, at.branch.county, memberId, { kind, on: today, paper: '' }))
     return { identityNumber, memberId, own }
   }
   const phone = '19800000031'
@@ -299,7 +299,7 @@ test('whoever was disqualified applies again, elsewhere too and not before that 
     (await beside.secretary.refusal(openCase, opening(beside, ...said))).code
   expect(await refusal('岩去世', today, dead.identityNumber)).toBe('IDENTITY_NUMBER_TAKEN')
   expect(await refusal('岩冒名', today, identityNumber)).toBe('IDENTITY_NUMBER_TAKEN')
-  const looks = () => place.inside((ctx) => ctx.query(sql`select from platform.audit where subject_id = ${memberId} and row_count = 0`))
+  const looks = () => testApp.inside((ctx) => ctx.query(sql`select from platform.audit where subject_id = ${memberId} and row_count = 0`))
   const { length } = await looks()
   expect(await refusal('岩再来', addDays(today, -1), identityNumber)).toBe('DATES_DISAGREE')
   expect(await looks(), 'whoever learns of it is on record').toHaveLength(length + 1)
@@ -342,13 +342,13 @@ test('the papers go along when somebody moves, and when their branch is merged',
     body: { branchId: small.branch.id, since: today },
   })
   expect(await refused(beside, id, 'file', {}), 'before it has followed').toContain('已经转走')
-  await settleAdmissions(place.house)
+  await settleAdmissions(testApp.app)
   expect((await readAdmission(beside, id)).state).toBe('MOVED')
   expect((await board(small)).items).toMatchObject([{ memberId, next: { number: 4 } }])
 
   const [department, province] = [
-    await place.signIn('ORG_DEPARTMENT', '甲县委', { name: '何部长' }),
-    await place.signIn('ORG_DEPARTMENT', '省委'),
+    await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '何部长' }),
+    await testApp.signIn('ORG_DEPARTMENT', '省委'),
   ]
   const body = {
     documentNo: '甲组〔2026〕1号',
@@ -357,8 +357,8 @@ test('the papers go along when somebody moves, and when their branch is merged',
     change: { kind: 'MERGE' as const, into: at.branch.id },
   }
   const merger = { params: { organisationId: small.branch.id, changeId: randomUUID() }, body }
-  await agreed(province, () => department.call(putChange, merger))
-  await settleAdmissions(place.house)
+  await withApproval(province, () => department.call(putChange, merger))
+  await settleAdmissions(testApp.app)
   const here = (await board(at)).items.find((row) => row.memberId === memberId)
   await goOn(at, here?.id ?? '', 5)
   expect(await printed(at, here?.id ?? '')).toMatch(
@@ -369,32 +369,32 @@ test('the papers go along when somebody moves, and when their branch is merged',
 
 test('an activist goes on in another county, with the year they have behind them', async () => {
   const { memberId } = await goOn(beside, (await apply(beside, '普志强', '2024-01-10')).id, 7)
-  const there = place.node('丙村党支部')
-  const province = await place.signIn('ORG_DEPARTMENT', '省委')
+  const there = testApp.node('丙村党支部')
+  const province = await testApp.signIn('ORG_DEPARTMENT', '省委')
   await province.call(transferMember, {
-    params: { organisationId: place.node('省委').id, memberId },
+    params: { organisationId: testApp.node('省委').id, memberId },
     body: { branchId: there.id, since: today },
   })
-  await settleAdmissions(place.house)
-  const { items } = await board({ ...at, branch: there, secretary: await place.signIn('BRANCH_SECRETARY', there) })
+  await settleAdmissions(testApp.app)
+  const { items } = await board({ ...at, branch: there, secretary: await testApp.signIn('BRANCH_SECRETARY', there) })
   expect(items).toMatchObject([{ memberId, state: 'ACTIVIST', missing: [] }])
 })
 
 test('a death during the probation ends it, and nobody is reminded any more', async () => {
   const { id, memberId } = await probationer(beside, '杨志强', addMonths(today, -12))
-  await settleAdmissions(place.house)
+  await settleAdmissions(testApp.app)
   expect((await tasksOf(beside.secretary)).join()).toContain('杨志强')
-  await place.inside((ctx) =>
-    changeStanding(ctx, place.house.services, beside.branch.county, memberId, { kind: 'DIED', on: today, paper: '' }),
+  await testApp.inside((ctx) =>
+    changeStanding(ctx, testApp.app.services, beside.branch.county, memberId, { kind: 'DIED', on: today, paper: '' }),
   )
-  await settleAdmissions(place.house)
+  await settleAdmissions(testApp.app)
   expect(await readAdmission(beside, id)).toMatchObject({ state: 'ENDED', next: null, acts: [] })
   expect((await tasksOf(beside.secretary)).join()).not.toContain('杨志强')
 })
 
 test('nobody decides what they asked, handles their own admission, or names a probationer as a mentor', async () => {
   const { id, memberId } = await probationer(beside, '张玉珍', addMonths(today, -2))
-  const own = await place.signIn('RECORDER', beside.branch, { name: '张玉珍', memberId })
+  const own = await testApp.signIn('RECORDER', beside.branch, { name: '张玉珍', memberId })
   const params = { organisationId: beside.branch.id, caseId: id, entryId: randomUUID() }
   const praise = { step: 'observe', answers: { observedOn: today, findings: '很好。' }, seen: 2 }
   expect((await own.refusal(takeStep, { params, body: praise })).status).toBe(404)
@@ -410,7 +410,7 @@ test('nobody decides what they asked, handles their own admission, or names a pr
 test('the quota of the superior is shown and refuses nothing', async () => {
   const quota = { params: { organisationId: at.committee.id }, body: { year: Number(today.slice(0, 4)), planned: 1 } }
   expect((await at.admin.refusal(contract.putQuota, quota)).code).toBe('SAME_PERSON')
-  await (await place.signIn('ORG_DEPARTMENT', '甲县委')).call(contract.putQuota, quota)
+  await (await testApp.signIn('ORG_DEPARTMENT', '甲县委')).call(contract.putQuota, quota)
   await goOn(beside, (await target(beside, '马秀英')).id, 18, today)
   expect((await board(beside)).quota).toMatchObject({ planned: 1, admitted: 1, sentence: { zh: expect.stringContaining('计划已用完') } })
 })
@@ -418,7 +418,7 @@ test('the quota of the superior is shown and refuses nothing', async () => {
 test('a post does not open one’s own file, and a recorder sees no identity number', async () => {
   const { id, memberId } = await probationer(beside, '玉应罕', addMonths(today, -7))
   await take(beside, id, 'observe', { findings: '私心较重。' })
-  const own = await place.signIn('RECORDER', beside.branch, { name: '玉应罕', memberId })
+  const own = await testApp.signIn('RECORDER', beside.branch, { name: '玉应罕', memberId })
   expect.soft((await own.ask(getCase, { params: { organisationId: beside.branch.id, caseId: id } })).status).toBe(404)
   const asked = { params: { organisationId: beside.branch.id, caseId: (await apply(beside, '玉应香', today)).id }, purpose: '核对身份' }
   expect.soft((await beside.recorder.ask(revealCase, asked)).status).toBe(403)
@@ -431,7 +431,7 @@ describe('a vote decides nothing', () => {
     await meetOn(beside, '2024-06-01', [{ admissionId: long.id, motion: 'CANCEL' }])
     await take(beside, long.id, 'disqualify')
     await take(beside, short.id, 'observe', { findings: '表现很好。' })
-    await settleAdmissions(place.house)
+    await settleAdmissions(testApp.app)
     expect((await readAdmission(beside, short.id)).state).toBe('PROBATION')
   })
 
@@ -446,7 +446,7 @@ describe('a vote decides nothing', () => {
     const { params, agenda } = await meetOn(beside, '2024-06-03', [{ admissionId, motion: 'REVIEW' }])
     const body = { field: 'votes' as const, of: agenda[0]?.id ?? '', new: '1 0 0', reason: '票数抄错了' }
     const amendment = { params: { ...params, amendmentId: randomUUID() }, body }
-    await agreed(beside.admin, () => beside.secretary.call(amendGathering, amendment))
+    await withApproval(beside.admin, () => beside.secretary.call(amendGathering, amendment))
     expect(await refused(beside, admissionId, 'preview')).toContain('更正以后')
   })
 })

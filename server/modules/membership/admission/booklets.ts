@@ -1,8 +1,8 @@
 /** What a superior hands down: numbered application books, each issued once, and the quota of a year. */
 import type { listAdmissions, putBooks, putQuota } from '#contract/membership/admission'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { superiorsOf, trailOf } from '#modules/directory/organisations'
-import { cannot, type Context, inTurn, type Node, put, sql, wrong } from '#platform'
+import { superiorsOf, ancestorsOf } from '#modules/directory/organisations'
+import { domainError, type Context, advisoryLock, type Node, put, sql, validationError } from '#platform'
 import { dayOf } from '#rules'
 import { isWithin } from './rows.ts'
 import { say } from './progress.ts'
@@ -15,25 +15,35 @@ const mostAtOnce = 1000
 export const approves = ({ kind }: Pick<Node, 'kind'>): boolean => kind.endsWith('_COMMITTEE')
 
 /** Those above an organisation, the nearest first. */
-export const above = async (ctx: Context, { path }: Pick<Node, 'path'>) => trailOf(path, await superiorsOf(ctx, [path])).toReversed()
+export const above = async (ctx: Context, { path }: Pick<Node, 'path'>) => ancestorsOf(path, await superiorsOf(ctx, [path])).toReversed()
 
 /** @returns how many of these numbers are in stock afterwards @throws DomainError KIND_NOT_APPLICABLE, INVALID */
 export async function setBooks(ctx: Context, committee: Node, { first, last, kept }: BodyOf<typeof putBooks>): Promise<number> {
   if (!approves(committee))
-    throw cannot('KIND_NOT_APPLICABLE', '入党志愿书由党委保管，请选择党委。', 'Committees keep the books; choose a committee.')
+    throw domainError('KIND_NOT_APPLICABLE', '入党志愿书由党委保管，请选择党委。', 'Committees keep the books; choose a committee.')
   const length = Number(last) - Number(first) + 1
   if (first.length !== last.length || length < 1 || length > mostAtOnce) {
     const zh = `末号要和首号位数相同、不小于首号，一次最多${mostAtOnce}本。`
-    throw wrong('INVALID', 'body.last', zh, `The last number is as long as the first and not below it; ${mostAtOnce} books at most.`)
+    throw validationError(
+      'INVALID',
+      'body.last',
+      zh,
+      `The last number is as long as the first and not below it; ${mostAtOnce} books at most.`,
+    )
   }
   const numbers = Array.from({ length }, (_, n) => String(Number(first) + n).padStart(first.length, '0'))
   const these = sql`number = any(${numbers}::text[])`
-  await inTurn(ctx, 'admission books')
+  await advisoryLock(ctx, 'admission books')
   const foreign = await ctx.find(sql<{ number: string }>`
     select number from admission.book where ${these} and organisation_id <> ${committee.id} order by number limit 1`)
   if (foreign !== undefined && kept) {
     const zh = `${foreign.number}号已经登记在别的党委，请对照志愿书核对；确是发给这里的，请对方先退回。`
-    throw wrong('INVALID', 'body.first', zh, `Another committee has ${foreign.number}. Check the book, or ask them to give it back.`)
+    throw validationError(
+      'INVALID',
+      'body.first',
+      zh,
+      `Another committee has ${foreign.number}. Check the book, or ask them to give it back.`,
+    )
   }
   const free = sql`${these} and organisation_id = ${committee.id} and member_id is null`
   await ctx.query(
@@ -64,7 +74,7 @@ export async function issueBook(ctx: Context, number: string, memberId: string):
     next === null
       ? say('没有库存了，请先在“发展党员”里登记领到的志愿书。', 'None is left: first take the books you have received into stock.')
       : say(`下一本是${next}号。`, `The next one is ${next}.`)
-  throw wrong(
+  throw validationError(
     'INVALID',
     'body.answers.bookNumber',
     `这个编号不在${node.name}的库存里，或者已经发出。${zh}`,
@@ -78,7 +88,7 @@ export const voidBook = (ctx: Context, memberId: string): Promise<unknown> =>
 /** @throws DomainError SAME_PERSON */
 export async function setQuota(ctx: Context, node: Node, { year, planned }: BodyOf<typeof putQuota>): Promise<void> {
   if (node.id === ctx.post.node.id)
-    throw cannot('SAME_PERSON', '发展党员计划由上级下达，不能给自己定。', 'A quota is set by a superior, not for oneself.')
+    throw domainError('SAME_PERSON', '发展党员计划由上级下达，不能给自己定。', 'A quota is set by a superior, not for oneself.')
   await ctx.query(
     put('admission.quota', ['county', 'organisationId', 'year'], { county: node.county, organisationId: node.id, year, planned }),
   )

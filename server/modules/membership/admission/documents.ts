@@ -1,7 +1,7 @@
 /** The papers of an admission, filled from its steps: one of them, or all in the order of the archive behind a cover. Paper is Chinese. */
-import type { EntryRow, Whole } from '#modules/core/cases'
+import type { EntryRow, CaseDetail } from '#modules/core/cases'
 import { findNode, findNodes } from '#modules/directory/organisations'
-import { body, type Cell, centred, fileName, fonts, note, Sheet, small } from '#modules/portal/papers'
+import { body, type Cell, centred, fileName, fonts, note, PdfDocument, small } from '#modules/portal/papers'
 import { rosterOf } from '#modules/directory/members'
 import { type Context, DomainError } from '#platform'
 import type { Answers } from '#procedures'
@@ -13,7 +13,7 @@ import { calledAt } from './votes.ts'
 import { defined, namesIn, type Paper, papersOf, probationOf, said, stagesOf, sumsOf, toUse } from './progress.ts'
 
 interface File {
-  whole: Whole
+  whole: CaseDetail
   /** With the days as they were corrected. */
   rows: readonly EntryRow[]
   name: string
@@ -194,7 +194,7 @@ function thenOf(file: File, entry: EntryRow, places: ReadonlyMap<string, string>
   }
 }
 
-function writeParticulars(sheet: Sheet, { name, branch, person }: File): void {
+function writeParticulars(sheet: PdfDocument, { name, branch, person }: File): void {
   const { gender, bornOn, ethnicity, education, work = '' } = person
   const row = (...texts: string[]): Cell[] => texts.map((text, n) => centred(text, n % 2 === 0))
   sheet.table(
@@ -209,7 +209,7 @@ function writeParticulars(sheet: Sheet, { name, branch, person }: File): void {
   )
 }
 
-function writeForm(sheet: Sheet, file: File, paper: Paper, title: string, places: ReadonlyMap<string, string>): void {
+function writeForm(sheet: PdfDocument, file: File, paper: Paper, title: string, places: ReadonlyMap<string, string>): void {
   const { steps = [], rows, signed = [] } = forms[paper] ?? {}
   const entries = file.rows.filter(({ step }) => steps.includes(step)).slice(repeated.includes(paper) ? 0 : -1)
   sheet.mark(paper, title)
@@ -228,7 +228,7 @@ function writeForm(sheet: Sheet, file: File, paper: Paper, title: string, places
   sheet.signatures(signed)
 }
 
-function writeNotice(sheet: Sheet, { whole, called, branch, committee, person }: File): void {
+function writeNotice(sheet: PdfDocument, { whole, called, branch, committee, person }: File): void {
   const { state, answers, county } = wayOf(whole)
   const day = (key: string) => dated(said(answers, key)).zh
   const isAdmission = state === 'FILLED'
@@ -245,7 +245,7 @@ function writeNotice(sheet: Sheet, { whole, called, branch, committee, person }:
 }
 
 /** One for each who has a vote, to be cut apart; no number and no name of a voter. */
-function writeBallots(sheet: Sheet, { whole, called, branch, voters }: File): void {
+function writeBallots(sheet: PdfDocument, { whole, called, branch, voters }: File): void {
   const what = wayOf(whole).state === 'FILLED' ? '接收预备党员' : '预备党员转正'
   for (let n = 0; n < Math.max(1, voters); n += 1) {
     sheet.keep(150)
@@ -257,7 +257,7 @@ function writeBallots(sheet: Sheet, { whole, called, branch, voters }: File): vo
   }
 }
 
-function writeCover(sheet: Sheet, file: File, today: string, pages: ReadonlyMap<string, number>): void {
+function writeCover(sheet: PdfDocument, file: File, today: string, pages: ReadonlyMap<string, number>): void {
   const way = wayOf(file.whole)
   sheet.title('发展党员材料目录')
   sheet.paragraph(`${file.name}　${file.branch}　${defined.states[way.state]?.words.zh}`, note, 0)
@@ -270,7 +270,7 @@ function writeCover(sheet: Sheet, file: File, today: string, pages: ReadonlyMap<
   sheet.table([40, 228, 180], rows, { head: ['序号', '材料', '位置'].map((text) => centred(text, true)) })
 }
 
-function writeCourse(sheet: Sheet, { whole, person }: File, today: string): void {
+function writeCourse(sheet: PdfDocument, { whole, person }: File, today: string): void {
   const way = wayOf(whole)
   sheet.title('发展党员全程纪实')
   const named: Readonly<Record<number, string>> = {
@@ -304,7 +304,7 @@ function writeCourse(sheet: Sheet, { whole, person }: File, today: string): void
 }
 
 /** Reads what the paper says. @param wanted one paper; without, the whole file @returns what writes it @throws DomainError NOT_FOUND */
-export async function fileOf(ctx: Context, whole: Whole, wanted: string | undefined) {
+export async function fileOf(ctx: Context, whole: CaseDetail, wanted: string | undefined) {
   const [way, today, { memberId, name: applied }] = [wayOf(whole), dayOf(ctx.now), candidateOf(whole)]
   const printed = papersOf(way, today).filter((paper) => paper.printed)
   const one = [...printed, ...toUse(way)].find(({ paper }) => paper === wanted)
@@ -326,7 +326,7 @@ export async function fileOf(ctx: Context, whole: Whole, wanted: string | undefi
   ctx.audit({ operation: 'admission.getAdmissionFile', county: whole.county, subjectId: memberId, rows: 1 })
   const title = one?.words.zh ?? '发展党员材料'
   return async () => {
-    const sheet = new Sheet(await fonts(), { title, foot: `${file.name}　发展党员材料　${whole.number}`, at: ctx.now })
+    const sheet = new PdfDocument(await fonts(), { title, foot: `${file.name}　发展党员材料　${whole.number}`, at: ctx.now })
     const pages = new Map<string, number>()
     if (wanted === 'notice') writeNotice(sheet, file)
     else if (wanted === 'ballots') writeBallots(sheet, file)

@@ -1,5 +1,5 @@
 /** Admission 发展党员: what the 25 steps (procedures/membership/admission.ts) check, count, print and do to the record of a person. */
-import { consequences } from '#modules/core/cases'
+import { stepHooks } from '#modules/core/cases'
 import { followingMoves } from '#modules/directory/organisations'
 import type { Module } from '#platform'
 import { follow, followOthers } from './projections.ts'
@@ -16,7 +16,7 @@ export const admission: Module = {
   projections: [followOthers, followingMoves('admission', ['admission.way'])],
   tasks: tasksOf,
   provides() {
-    consequences.set('admission', ofAdmissions)
+    stepHooks.set('admission', ofAdmissions)
   },
   seed,
   jobs: (services) => [follow(services)],

@@ -4,7 +4,18 @@ import { openWithPast } from '#modules/core/cases'
 import { joinAdmission } from '#contract/membership/admission'
 import { stages } from '#contract/directory/members'
 import type { BodyOf } from '#contract/operation'
-import { accountsOf, cannot, type Context, DomainError, inTurn, mustAgree, type Node, type Services, sql, wrong } from '#platform'
+import {
+  accountsOf,
+  domainError,
+  type Context,
+  DomainError,
+  advisoryLock,
+  requireApproval,
+  type Node,
+  type Services,
+  sql,
+  validationError,
+} from '#platform'
 import type { Answers } from '#procedures'
 import { dated, dayOf, examinationsBy, probationExtendedUntil, talkBy, targetFrom } from '#rules'
 import { mustBeAdult } from './stepDates.ts'
@@ -21,7 +32,12 @@ function pastOf({ stage, bornOn, joinedOn }: OnFile, body: Body, county: string,
   const dayOfStage = (key: 'appliedOn' | 'activistOn' | 'targetOn') => {
     const day = body[key]
     if (day === undefined || day > today)
-      throw wrong('INVALID', `body.${key}`, '请照纸质材料填写，不能晚于今天。', 'Give the day that stands on the paper, not after today.')
+      throw validationError(
+        'INVALID',
+        `body.${key}`,
+        '请照纸质材料填写，不能晚于今天。',
+        'Give the day that stands on the paper, not after today.',
+      )
     mustBeAdult(bornOn, day, county, `body.${key}`)
     return day
   }
@@ -30,13 +46,13 @@ function pastOf({ stage, bornOn, joinedOn }: OnFile, body: Body, county: string,
     const [admittedOn, { extendedUntil }] = [joinedOn ?? today, body]
     const { earliest, latest, sentence } = probationExtendedUntil(admittedOn, county)
     if (extendedUntil !== undefined && (extendedUntil < earliest || extendedUntil > latest))
-      throw wrong('DATES_DISAGREE', 'body.extendedUntil', sentence.zh, sentence.en)
+      throw validationError('DATES_DISAGREE', 'body.extendedUntil', sentence.zh, sentence.en)
     return { admittedOn, observed: examinationsBy(admittedOn, today, county), ...(extendedUntil && { extendedUntil }) }
   }
   const activistOn = dayOfStage('activistOn')
   if (stage === 'ACTIVIST') return { activistOn, examined: examinationsBy(activistOn, today, county) }
   const [targetOn, { day, sentence }] = [dayOfStage('targetOn'), targetFrom(activistOn, county)]
-  if (targetOn < day) throw wrong('DATES_DISAGREE', 'body.targetOn', sentence.zh, sentence.en)
+  if (targetOn < day) throw validationError('DATES_DISAGREE', 'body.targetOn', sentence.zh, sentence.en)
   return { activistOn, targetOn }
 }
 
@@ -48,7 +64,7 @@ async function mustBeConfirmed(ctx: Context, services: Services, branch: Node, i
     stages.words[file.stage as 'ACTIVIST'][language],
     ...days.map(([key, { words }]) => `${words[language]} ${dated(said(past, key))[language]}`),
   ]
-  await mustAgree(ctx, services, {
+  await requireApproval(ctx, services, {
     operation: joinAdmission,
     needs: 'change:organisation',
     node: branch,
@@ -66,7 +82,7 @@ async function mustBeConfirmed(ctx: Context, services: Services, branch: Node, i
 export async function join(ctx: Context, services: Services, branch: Node, id: string, body: Body): Promise<void> {
   const { memberId } = body
   mustAdmit(branch)
-  await inTurn(ctx, `case ${id}`)
+  await advisoryLock(ctx, `case ${id}`)
   const isOnWay = await ctx.find(sql<{ is: boolean }>`
     select ${isOnTheWay} as "is" from members.member m where county = ${branch.county} and id = ${memberId} and organisation_id = ${branch.id} for update`)
   const file = await findOnFile(ctx, memberId)
@@ -75,13 +91,13 @@ export async function join(ctx: Context, services: Services, branch: Node, id: s
   if (theirs.some((row) => row.id === id)) return
   if ((await ctx.find(sql`select from cases.case where id = ${id}`)) !== undefined) throw new DomainError('ID_TAKEN')
   if (theirs.length > 0 || !isOnWay.is)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       `${file.name}已经在办理，或者不在发展过程中。请刷新后再看。`,
       `${file.name} is here already, or not on their way.`,
     )
   if (ctx.account.subjectId === memberId)
-    throw cannot('SAME_PERSON', '这是您本人的入党手续，须由另一个人办理。', 'This is your own admission; another person handles it.')
+    throw domainError('SAME_PERSON', '这是您本人的入党手续，须由另一个人办理。', 'This is your own admission; another person handles it.')
   if (file.stage !== 'APPLICANT') await mustBeConfirmed(ctx, services, branch, id, body, file)
   await goOn(ctx, services, branch, id, file, body, ctx.account)
   ctx.audit({ operation: 'cases.openCase', county: branch.county, subjectId: id, rows: 1 })

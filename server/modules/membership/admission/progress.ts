@@ -14,7 +14,7 @@ import {
   meetingAfterNotice,
   probationEnds,
   probationExtendedUntil,
-  type Sentence,
+  type LocalizedText,
   settlementBy,
   talkBy,
   targetFrom,
@@ -30,10 +30,10 @@ export interface Way {
 
 export interface Reckoned {
   day: string
-  sentence: Sentence
+  sentence: LocalizedText
 }
 
-export const say = (zh: string, en: string): Sentence => ({ zh, en })
+export const say = (zh: string, en: string): LocalizedText => ({ zh, en })
 
 const found = findProcedure('admission')
 if (found === undefined) throw new Error('admission is not defined')
@@ -47,7 +47,7 @@ export const namesIn = (answers: Answers, ...keys: string[]): string =>
   keys.flatMap((key) => [answers[key]].filter(isMember).map(({ name }) => name)).join('、')
 
 /** Source: rule DEV-STEPS. Each step with the answer that holds its day. */
-const stages: readonly (readonly [Sentence, ...(readonly [zh: string, en: string, day?: string])[]])[] = [
+const stages: readonly (readonly [LocalizedText, ...(readonly [zh: string, en: string, day?: string])[]])[] = [
   [say('申请入党', 'Applying'), ['递交入党申请书', 'Application', 'appliedOn'], ['党组织派人谈话', 'Talk', 'talkedOn']],
   [
     say('入党积极分子', 'Activist'),
@@ -186,7 +186,7 @@ function latestOf(number: number, { answers, county }: Way): Reckoned | null {
 interface Next {
   step: string
   number: number
-  words: Sentence
+  words: LocalizedText
   isCommittees: boolean
   earliest: Reckoned | null
   latest: Reckoned | null
@@ -219,7 +219,7 @@ export function nextOf(way: Way, today: string): Next | null {
 }
 
 /** While they are examined: the day that the person is waiting for. */
-export function aheadOf(number: number, way: Way): Sentence | null {
+export function aheadOf(number: number, way: Way): LocalizedText | null {
   if (number !== 6 && number !== 21) return null
   const { zh, en } = dated((number === 6 ? targetFrom(said(way.answers, 'activistOn'), way.county) : probationOf(way)).day)
   return number === 6
@@ -307,13 +307,13 @@ export const toUse = ({ state, answers }: Way) =>
         { paper: 'ballots', words: say('票决单', 'Ballots') },
       ]
 
-export const missingIn = (way: Way, today: string): Sentence[] =>
+export const missingIn = (way: Way, today: string): LocalizedText[] =>
   papersOf(way, today).flatMap(({ words, stands }) => (stands === 'MISSING' ? [words] : []))
 
 /** Every day that follows from those on record, with its sum. */
-export function sumsOf(way: Way): Sentence[] {
+export function sumsOf(way: Way): LocalizedText[] {
   const { answers, county } = way
-  const from = (key: string, reckon: (day: string, at: string) => { sentence: Sentence }) =>
+  const from = (key: string, reckon: (day: string, at: string) => { sentence: LocalizedText }) =>
     said(answers, key) === '' ? [] : [reckon(said(answers, key), county).sentence]
   return [
     ...from('appliedOn', talkBy),

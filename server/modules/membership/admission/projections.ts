@@ -1,6 +1,6 @@
 /** An admission follows what happens elsewhere: a meeting is confirmed, the person moves or dies, the branch is merged. */
 import { randomUUID } from 'node:crypto'
-import { moveByItself, openWithPast, readWhole, type Whole } from '#modules/core/cases'
+import { moveByItself, openWithPast, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
 import { addJob, type Context, type Job, type Projection, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
@@ -38,7 +38,7 @@ export const followOthers: Projection = {
 }
 
 /** Has the record gone another way than this case: out of the file, or into a membership that it did not give? */
-function hasParted(whole: Whole, { stage, membership }: OnFile, today: string): boolean {
+function hasParted(whole: CaseDetail, { stage, membership }: OnFile, today: string): boolean {
   const number = nextOf(wayOf(whole), today)?.number ?? 0
   // The file of a full member is archived, whatever becomes of them.
   if (number === 25) return false
@@ -47,7 +47,7 @@ function hasParted(whole: Whole, { stage, membership }: OnFile, today: string): 
 }
 
 /** The old branch keeps its case, closed; the new one has one with every step of it. */
-async function moveAlong(ctx: Context, services: Services, whole: Whole, branchId: string): Promise<void> {
+async function moveAlong(ctx: Context, services: Services, whole: CaseDetail, branchId: string): Promise<void> {
   const organisation = await findNode(ctx, branchId)
   await moveByItself(ctx, services, whole, 'moveOn')
   if (organisation === undefined) return
@@ -61,7 +61,7 @@ async function moveAlong(ctx: Context, services: Services, whole: Whole, branchI
 export const follow = (services: Services): Job => ({
   name: 'admission.follow',
   async work(ctx, { county, id }) {
-    const whole = await readWhole(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
+    const whole = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
     if (whole.closedOn !== null) return
     const file = await findOnFile(ctx, candidateOf(whole).memberId)
     if (file === undefined) return moveByItself(ctx, services, whole, 'moveOn')

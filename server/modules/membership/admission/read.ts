@@ -1,10 +1,10 @@
 /** The page of a branch, the way of one person, their own view of it, and what has fallen due. */
 import type { z } from 'zod'
-import { listedIn, present, readAt, readShown, readWhole, type Whole } from '#modules/core/cases'
+import { listedIn, present, readAt, readShown, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import type { Admission, AdmissionRow, getMyAdmission, listAdmissions } from '#contract/membership/admission'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
-import { findNodes, seatsOf, superiorsOf, trailOf } from '#modules/directory/organisations'
+import { findNodes, seatsOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import { type Context, DomainError, type Node, type RawBuilder, type Services, sql, type Task, type TasksOf } from '#platform'
 import { type Answers, isKnown, isMember } from '#procedures'
 import { approvalBy, dayOf } from '#rules'
@@ -52,7 +52,7 @@ async function presentRows(ctx: Context, rows: readonly Listed[]): Promise<z.out
     const { id, memberId, organisationId, state, answers } = row
     const { number = '', dueOn = null, name = null } = cases.find((one) => one.id === id) ?? {}
     const branch = branches.find((one) => one.id === organisationId)
-    const committee = trailOf(branch?.path ?? '', superiors).findLast(approves)
+    const committee = ancestorsOf(branch?.path ?? '', superiors).findLast(approves)
     const next = nextOf(row, today)
     const latest = next?.latest ?? (dueOn === null ? null : proposed(dueOn))
     const bare = (reckoned: typeof latest) => reckoned && { day: reckoned.day, sentence: reckoned.sentence }
@@ -101,13 +101,13 @@ export async function list(ctx: Context, keys: Keys, node: Node, ended: boolean)
 }
 
 /** An admission at this organisation or below. Nobody reads their own file. @throws DomainError NOT_FOUND */
-export async function readWithin(ctx: Context, keys: Keys, node: Node, caseId: string): Promise<Whole> {
+export async function readWithin(ctx: Context, keys: Keys, node: Node, caseId: string): Promise<CaseDetail> {
   const isIt = sql`k.id = ${caseId} and exists (
     select from admission.way w where w.county = k.county and w.id = k.id and ${isWithin(node)} and w.member_id is distinct from ${ctx.account.subjectId})`
-  return readWhole(ctx, keys, isIt)
+  return readCaseDetail(ctx, keys, isIt)
 }
 
-const rowOf = (whole: Whole): Listed => ({
+const rowOf = (whole: CaseDetail): Listed => ({
   ...wayOf(whole),
   id: whole.id,
   memberId: candidateOf(whole).memberId,
@@ -135,7 +135,7 @@ async function knownTo(ctx: Context, step: string, { answers }: Way, asked: read
 }
 
 /** The steps that the caller may take from their post, each with the questions that are left. @param decided what a meeting has resolved and has not followed yet */
-async function actsIn(ctx: Context, keys: Keys, whole: Whole, decided: string | undefined): Promise<Shown['acts']> {
+async function actsIn(ctx: Context, keys: Keys, whole: CaseDetail, decided: string | undefined): Promise<Shown['acts']> {
   const [way, today] = [wayOf(whole), dayOf(ctx.now)]
   const mine = await readAt(ctx, keys, ctx.post.node, whole.id).catch((error: unknown) => {
     if (error instanceof DomainError) return undefined
@@ -170,7 +170,7 @@ const helpersIn = (answers: Answers) =>
     ['入党介绍人', 'Introducers', namesIn(answers, 'introducer', 'secondIntroducer')],
   ] as const
 
-export async function get(ctx: Context, keys: Keys, whole: Whole): Promise<Shown> {
+export async function get(ctx: Context, keys: Keys, whole: CaseDetail): Promise<Shown> {
   const [way, today] = [wayOf(whole), dayOf(ctx.now)]
   const { answers, state } = way
   const [row] = await presentRows(ctx, [rowOf(whole)])
@@ -208,7 +208,7 @@ export async function get(ctx: Context, keys: Keys, whole: Whole): Promise<Shown
 }
 
 /** The caller's way that runs, else the last. @param which SQL: what else holds of `w` */
-async function findOwn(ctx: Context, keys: Keys, which: RawBuilder<unknown> = sql`true`): Promise<Whole | undefined> {
+async function findOwn(ctx: Context, keys: Keys, which: RawBuilder<unknown> = sql`true`): Promise<CaseDetail | undefined> {
   const [row] = await rowsWhere(
     ctx,
     sql`member_id in (select admission.records_of(${ctx.account.id})) and ${which} order by closed_on desc nulls first, state = 'MOVED' limit 1`,

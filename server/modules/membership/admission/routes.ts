@@ -1,14 +1,14 @@
 import * as contract from '#contract/membership/admission'
 import { holds } from '#contract/roles'
 import { handlePaper } from '#modules/portal/papers'
-import { DomainError, handle, type Handled, handleReading, type Services } from '#platform'
+import { DomainError, handle, type RouteHandler, handleReading, type Services } from '#platform'
 import { setBooks, setQuota } from './booklets.ts'
 import { fileOf } from './documents.ts'
 import { join } from './join.ts'
 import { get, getOwn, list, readWithin } from './read.ts'
 import { putItem } from './votes.ts'
 
-export const routes = (services: Services): Handled[] => [
+export const routes = (services: Services): RouteHandler[] => [
   handleReading(contract.listAdmissions, services, (ctx, { node, query }) => list(ctx, services, node, query.ended !== undefined)),
   handle(contract.getAdmission, async (ctx, { node, params }) =>
     get(ctx, services, await readWithin(ctx, services, node, params.admissionId)),

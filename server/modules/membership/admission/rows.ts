@@ -1,6 +1,6 @@
 /** The row of an admission, and the record of its person. */
-import type { Whole } from '#modules/core/cases'
-import { cannot, type Context, type Node, type RawBuilder, Scope, sql } from '#platform'
+import type { CaseDetail } from '#modules/core/cases'
+import { domainError, type Context, type Node, type RawBuilder, Scope, sql } from '#platform'
 import { isMember, type Member, stateOf } from '#procedures'
 import type { Way } from './progress.ts'
 
@@ -19,10 +19,14 @@ export const rowsWhere = (ctx: Context, which: RawBuilder<unknown>): Promise<Row
 /** SQL: is `w` of this organisation or of one below? */
 export const isWithin = ({ path }: Pick<Node, 'path'>): RawBuilder<boolean> => new Scope(path).covers(sql`w.path`)
 
-export const wayOf = ({ life, county }: Pick<Whole, 'life' | 'county'>): Way => ({ state: stateOf(life), answers: life.answers, county })
+export const wayOf = ({ life, county }: Pick<CaseDetail, 'life' | 'county'>): Way => ({
+  state: stateOf(life),
+  answers: life.answers,
+  county,
+})
 
 /** @throws Error on a case that this module did not open */
-export function candidateOf({ life }: Pick<Whole, 'life'>): Member {
+export function candidateOf({ life }: Pick<CaseDetail, 'life'>): Member {
   const { candidate } = life.answers
   if (!isMember(candidate)) throw new Error('an admission without its person')
   return candidate
@@ -52,7 +56,7 @@ export const admits = ({ kind, ended }: Node): boolean => !ended && (kind === 'B
 /** @throws DomainError KIND_NOT_APPLICABLE */
 export function mustAdmit(branch: Node): void {
   if (admits(branch)) return
-  throw cannot(
+  throw domainError(
     'KIND_NOT_APPLICABLE',
     `${branch.name}不能发展党员。请到本人工作、学习或居住地的党支部办理。`,
     `${branch.name} admits nobody. That is done by the branch where the person works, studies or lives.`,

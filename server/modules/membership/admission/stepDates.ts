@@ -1,8 +1,8 @@
 /** The day of a step stands in order with the others: when it is written down, and when it is corrected. */
-import type { EntryRow, Whole } from '#modules/core/cases'
-import { cannot, wrong } from '#platform'
+import type { EntryRow, CaseDetail } from '#modules/core/cases'
+import { domainError, validationError } from '#platform'
 import { type Answers, latestOf } from '#procedures'
-import { adultFrom, approvalBy, type Sentence, targetFrom } from '#rules'
+import { adultFrom, approvalBy, type LocalizedText, targetFrom } from '#rules'
 import { defined, earliestOf, said, say, type Way } from './progress.ts'
 
 type Row = Pick<EntryRow, 'step' | 'side' | 'answers'>
@@ -13,11 +13,11 @@ export const answersAfter = (rows: readonly Row[]): Answers => latestOf(rows.map
 /** @throws DomainError DATES_DISAGREE when they were not of age on that day */
 export function mustBeAdult(bornOn: string, day: string, county: string, path: string): void {
   const { day: from, sentence } = adultFrom(bornOn, { on: day, at: county })
-  if (day < from) throw wrong('DATES_DISAGREE', path, sentence.zh, sentence.en)
+  if (day < from) throw validationError('DATES_DISAGREE', path, sentence.zh, sentence.en)
 }
 
 /** Which answer of a step is too early or too late. @param way as it stood before the step */
-export function outOfTime(step: string, way: Omit<Way, 'state'>, answers: Answers): { key: string; sentence: Sentence } | undefined {
+export function outOfTime(step: string, way: Omit<Way, 'state'>, answers: Answers): { key: string; sentence: LocalizedText } | undefined {
   if (step === 'join' && said(answers, 'targetOn') !== '') {
     const { day, sentence } = targetFrom(said(answers, 'activistOn'), way.county)
     if (said(answers, 'targetOn') < day) return { key: 'targetOn', sentence }
@@ -50,25 +50,25 @@ export function asCorrected<R extends Row>(rows: readonly R[]): R[] {
 }
 
 /** The days on record that this step can correct: the branch only its own, and until the committee has relied on them. */
-export function correctable({ rows, life }: Whole, step: string): Record<string, Sentence> {
+export function correctable({ rows, life }: CaseDetail, step: string): Record<string, LocalizedText> {
   const isOwn = (at: number) => rows[at]?.side === 'branch' && rows.slice(at).every(({ side }) => side !== 'committee')
   const all = Object.entries(formOf(step)['which']?.options ?? {})
   return Object.fromEntries(all.filter(([key]) => key in life.answers && (step === 'rectify' || isOwn(givenAt(rows, key)))))
 }
 
 /** Every step from the corrected one on is judged again. @throws DomainError WRONG_STATE, DATES_DISAGREE */
-export function mustBearCorrection(whole: Whole, step: string, answers: Answers): void {
+export function mustBearCorrection(whole: CaseDetail, step: string, answers: Answers): void {
   const key = said(answers, 'which')
   if (!(key in whole.life.answers))
-    throw cannot('WRONG_STATE', '这一步还没有登记日子，请另选一步。', 'That step has no day yet; choose another.')
+    throw domainError('WRONG_STATE', '这一步还没有登记日子，请另选一步。', 'That step has no day yet; choose another.')
   if (!(key in correctable(whole, step)))
-    throw cannot('WRONG_STATE', '党委已经按这个日子办过，请党委更正。', 'The committee has relied on that day; ask it to correct it.')
+    throw domainError('WRONG_STATE', '党委已经按这个日子办过，请党委更正。', 'The committee has relied on that day; ask it to correct it.')
   const rows = asCorrected<Row>([...whole.rows, { step, side: '', answers }])
   for (const [n, row] of [...rows.entries()].slice(givenAt(rows, key))) {
     const { sentence } = outOfTime(row.step, { answers: answersAfter(rows.slice(0, n)), county: whole.county }, row.answers) ?? {}
     const { words = defined.words } = defined.steps[row.step] ?? {}
     if (sentence === undefined) continue
     const [zh, en] = [`这样改，“${words.zh}”就不合规定：${sentence.zh}`, `Then “${words.en}” would break the rules: ${sentence.en}`]
-    throw wrong('DATES_DISAGREE', 'body.answers.day', zh, en)
+    throw validationError('DATES_DISAGREE', 'body.answers.day', zh, en)
   }
 }

@@ -1,5 +1,5 @@
 /** What is checked before a step of an admission, and what it does to the record of the person. */
-import { type Consequences, type EntryRow, letLook, type Whole } from '#modules/core/cases'
+import { type StepHooks, type EntryRow, letLook, type CaseDetail } from '#modules/core/cases'
 import {
   changeStanding,
   correctStageEnd,
@@ -11,7 +11,7 @@ import {
   setStage,
 } from '#modules/directory/members'
 import { findNode } from '#modules/directory/organisations'
-import { cannot, type Context, DomainError, type Services, sql, wrong } from '#platform'
+import { domainError, type Context, DomainError, type Services, sql, validationError } from '#platform'
 import { type Answers, isPerson, membersIn } from '#procedures'
 import { addMonths, approvalBy, dated, dayOf, examinationsBy, extendedTo, isTrained, monthsIn, rule, settlementBy, talkBy } from '#rules'
 import { approves, issueBook, voidBook } from './booklets.ts'
@@ -24,7 +24,7 @@ import { defined, missingIn, nextOf, probationOf, said } from './progress.ts'
 function mustComeAfter(formerUntil: string, day: string, path: string): void {
   if (day >= formerUntil) return
   const { zh, en } = dated(formerUntil)
-  throw wrong(
+  throw validationError(
     'DATES_DISAGREE',
     path,
     `此人的党籍到${zh}为止，重新申请要在这以后。`,
@@ -32,7 +32,7 @@ function mustComeAfter(formerUntil: string, day: string, path: string): void {
   )
 }
 
-const opens: Consequences['opens'] = async (ctx, services, { organisation: branch }, answers) => {
+const opens: StepHooks['opens'] = async (ctx, services, { organisation: branch }, answers) => {
   const { person } = answers
   if (branch === null || !isPerson(person)) throw new DomainError('NOT_ALLOWED')
   mustAdmit(branch)
@@ -49,7 +49,7 @@ const opens: Consequences['opens'] = async (ctx, services, { organisation: branc
     branchSince: appliedOn,
   }).catch((error: unknown) => {
     if (!(error instanceof DomainError) || error.code !== 'IDENTITY_NUMBER_TAKEN') throw error
-    throw wrong(
+    throw validationError(
       'IDENTITY_NUMBER_TAKEN',
       'body.answers.person',
       '这个身份证号已经登记在册，一个人只能在一个支部申请。是本支部的，请在“发展党员”里接着办；不是的，请党委从原支部转来，材料随转。',
@@ -65,12 +65,12 @@ const opens: Consequences['opens'] = async (ctx, services, { organisation: branc
 }
 
 /** @throws DomainError SAME_PERSON, NOT_ALLOWED, WRONG_STATE, KIND_NOT_APPLICABLE unless the caller may act for this person here and now */
-async function mustBeTheirs(ctx: Context, whole: Whole, step: string): Promise<void> {
+async function mustBeTheirs(ctx: Context, whole: CaseDetail, step: string): Promise<void> {
   const { memberId } = candidateOf(whole)
   if (ctx.account.subjectId === memberId)
-    throw cannot('SAME_PERSON', '这是您本人的入党手续，须由另一个人办理。', 'This is your own admission; another person handles it.')
+    throw domainError('SAME_PERSON', '这是您本人的入党手续，须由另一个人办理。', 'This is your own admission; another person handles it.')
   if (defined.steps[step]?.by === 'committee' && !approves(ctx.post.node))
-    throw cannot(
+    throw domainError(
       'NOT_ALLOWED',
       '这一步由党委办理，党总支不能审批党员。',
       'This step is for the committee; a general branch approves nobody.',
@@ -79,7 +79,7 @@ async function mustBeTheirs(ctx: Context, whole: Whole, step: string): Promise<v
   if (wayOf(whole).state === 'FULL') return
   const file = await findOnFile(ctx, memberId)
   if (file?.organisationId !== whole.organisationId || !['NONE', 'NORMAL'].includes(file.membership))
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '此人已经转走，或者党籍情况有变化，现在不能办。请打开党员信息核对。',
       'This person has moved, or their standing has changed. Open their record and check it.',
@@ -89,24 +89,29 @@ async function mustBeTheirs(ctx: Context, whole: Whole, step: string): Promise<v
 }
 
 /** Mentors and introducers are full members with their rights, and two are two. @throws DomainError INVALID */
-async function mustBeFull(ctx: Context, whole: Whole, answers: Answers): Promise<void> {
+async function mustBeFull(ctx: Context, whole: CaseDetail, answers: Answers): Promise<void> {
   const named = membersIn(answers)
   const branch = named.length === 0 ? undefined : await findNode(ctx, whole.organisationId ?? '')
   const roster = branch === undefined ? [] : await rosterOf(ctx, branch)
   for (const [n, [key, { memberId, name }]] of named.entries()) {
     const path = `body.answers.${key}`
-    if (n > 0 && named[0]?.[1].memberId === memberId) throw wrong('INVALID', path, '请选另一名党员。', 'Choose another member.')
+    if (n > 0 && named[0]?.[1].memberId === memberId) throw validationError('INVALID', path, '请选另一名党员。', 'Choose another member.')
     if (roster.some((one) => one.memberId === memberId && one.hasVote)) continue
-    throw wrong('INVALID', path, `${name}不是有表决权的正式党员，请另选一人。`, `${name} is no full member with a vote; choose another.`)
+    throw validationError(
+      'INVALID',
+      path,
+      `${name}不是有表决权的正式党员，请另选一人。`,
+      `${name} is no full member with a vote; choose another.`,
+    )
   }
 }
 
-type Bring = (ctx: Context, whole: Whole, answers: Answers) => Answers | Promise<Answers>
+type Bring = (ctx: Context, whole: CaseDetail, answers: Answers) => Answers | Promise<Answers>
 
 const ofMeeting: Bring = async (ctx, whole) => {
   const { decided, amiss } = await outcomeOf(ctx, whole)
   if (decided === undefined)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       amiss?.zh ?? '还没有这项决议。请列入会议议程；记录确认后，这一步自动办好。',
       amiss?.en ?? 'Nothing is resolved yet. Put it on an agenda; once the record is confirmed, this step is taken by itself.',
@@ -135,7 +140,7 @@ const settling: Bring = async (ctx, whole) => {
   return {}
 }
 
-function discussBy(whole: Whole, requestedOn: string): string {
+function discussBy(whole: CaseDetail, requestedOn: string): string {
   const [, from = ''] = [probationOf(wayOf(whole)).day, requestedOn].toSorted()
   const { months } = rule('DEV-TIMES', { on: from, at: whole.county }).params['discuss'] as { months: number }
   return addMonths(from, months)
@@ -163,7 +168,7 @@ const bringing: Readonly<Record<string, Bring>> = {
   observe: counting('observed', 'admittedOn', 'observedOn'),
   train(_ctx, { county }, answers) {
     const { met, sentence } = isTrained(Number(answers['days']), Number(answers['hours']), { on: said(answers, 'trainedOn'), at: county })
-    if (!met) throw wrong('INVALID', 'body.answers.hours', sentence.zh, sentence.en)
+    if (!met) throw validationError('INVALID', 'body.answers.hours', sentence.zh, sentence.en)
     return {}
   },
   review: ofMeeting,
@@ -185,14 +190,14 @@ const bringing: Readonly<Record<string, Bring>> = {
     await mustStillHold(ctx, whole)
     const months = monthsIn(said(whole.life.answers, 'resolved')) ?? 0
     const amiss = extensionAmiss(wayOf(whole), months)
-    if (amiss !== undefined) throw cannot('WRONG_STATE', `请退回支部复议。${amiss.zh}`, `Send it back. ${amiss.en}`)
+    if (amiss !== undefined) throw domainError('WRONG_STATE', `请退回支部复议。${amiss.zh}`, `Send it back. ${amiss.en}`)
     return { months, extendedUntil: extendedTo(said(whole.life.answers, 'admittedOn'), months, whole.county).day }
   },
   hold: (_ctx, { life }, answers) => ({ held: [...new Set([life.answers['held'] ?? [], answers['held']].flat())] }),
   archive(ctx, whole) {
     const missing = missingIn(wayOf(whole), dayOf(ctx.now))
     if (missing.length === 0) return {}
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       `还缺${missing.map(({ zh }) => zh).join('、')}。找到原件后点“登记纸质材料”，再归档。`,
       `Still missing: ${missing.map(({ en }) => en).join(', ')}. Note them once they are found.`,
@@ -200,17 +205,22 @@ const bringing: Readonly<Record<string, Bring>> = {
   },
 }
 
-async function brings(ctx: Context, whole: Whole, step: string, answers: Answers): Promise<Answers> {
+async function brings(ctx: Context, whole: CaseDetail, step: string, answers: Answers): Promise<Answers> {
   if (ctx.caller.account !== null) await mustBeTheirs(ctx, whole, step)
   const amiss = outOfTime(step, wayOf(whole), answers)
   if (amiss !== undefined)
-    throw wrong(amiss.key === 'delay' ? 'INVALID' : 'DATES_DISAGREE', `body.answers.${amiss.key}`, amiss.sentence.zh, amiss.sentence.en)
+    throw validationError(
+      amiss.key === 'delay' ? 'INVALID' : 'DATES_DISAGREE',
+      `body.answers.${amiss.key}`,
+      amiss.sentence.zh,
+      amiss.sentence.en,
+    )
   await mustBeFull(ctx, whole, answers)
   return (await bringing[step]?.(ctx, whole, answers)) ?? {}
 }
 
 /** What a step does to the record. The membership runs from the meeting, and the full one from the end of the probation, whenever they are approved (trap 5). */
-async function carryOut(ctx: Context, services: Services, whole: Whole, { step, answers }: EntryRow): Promise<void> {
+async function carryOut(ctx: Context, services: Services, whole: CaseDetail, { step, answers }: EntryRow): Promise<void> {
   const { county, number, life } = whole
   const { memberId } = candidateOf(whole)
   const change = (kind: 'ADMITTED' | 'MADE_FULL' | 'DISQUALIFIED', on: string) =>
@@ -241,7 +251,7 @@ async function carryOut(ctx: Context, services: Services, whole: Whole, { step, 
   if (step === 'leave' || step === 'refuse') await releaseApplicant(ctx, services, county, memberId)
 }
 
-async function moved(ctx: Context, services: Services, whole: Whole, added: readonly EntryRow[]): Promise<void> {
+async function moved(ctx: Context, services: Services, whole: CaseDetail, added: readonly EntryRow[]): Promise<void> {
   const { county, id, organisationId, closedOn, offices } = whole
   const way = wayOf(whole)
   await ctx.query(sql`
@@ -255,4 +265,4 @@ async function moved(ctx: Context, services: Services, whole: Whole, added: read
   for (const entry of added) await carryOut(ctx, services, whole, entry)
 }
 
-export const ofAdmissions: Partial<Consequences> = { isOffered: (_ctx, at) => Promise.resolve(admits(at)), opens, brings, moved }
+export const ofAdmissions: Partial<StepHooks> = { isOffered: (_ctx, at) => Promise.resolve(admits(at)), opens, brings, moved }

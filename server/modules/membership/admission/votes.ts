@@ -1,13 +1,13 @@
 /** Steps 12, 15 and 23: a confirmed resolution that names one person decides, and nobody types its result again (docs/adr/0034). */
 import { randomUUID } from 'node:crypto'
-import type { Whole } from '#modules/core/cases'
+import type { CaseDetail } from '#modules/core/cases'
 import type { putOnAgenda } from '#contract/membership/admission'
 import { putGathering } from '#contract/party-life/meetings'
 import type { BodyOf } from '#contract/operation'
 import { type Resolved, resolvedSince, stillToMeet, storedGathering } from '#modules/party-life/meetings'
 import { listEver } from '#modules/directory/members'
 import { mergedInto, seatsOf } from '#modules/directory/organisations'
-import { cannot, type Context, hashOf, idOf, type Node, type Sentence, type Services, sql, wrong } from '#platform'
+import { domainError, type Context, hashOf, idOf, type Node, type LocalizedText, type Services, sql, validationError } from '#platform'
 import type { Answers } from '#procedures'
 import {
   addMonths,
@@ -45,14 +45,14 @@ export const motionsIn = ({ state, answers }: Way): Motion[] =>
 /** The item of an agenda that is about this person, whatever they are called. */
 const itemOf = (memberId: string, motion: Motion): string => idOf(hashOf(['admission', memberId, motion]))
 
-const branchesOf = async (ctx: Context, { organisationId }: Whole): Promise<string[]> =>
+const branchesOf = async (ctx: Context, { organisationId }: CaseDetail): Promise<string[]> =>
   organisationId === null ? [] : [organisationId, ...(await mergedInto(ctx, organisationId)).map(({ id }) => id)]
 
 /**
  * Names of the others whom this branch admits; a namesake also after their way has ended, or before it is written down here. `longer` are the names of
  * anybody there in which this one stands.
  */
-async function othersOf(ctx: Context, whole: Whole): Promise<{ name: string; others: string[]; longer: string[] }> {
+async function othersOf(ctx: Context, whole: CaseDetail): Promise<{ name: string; others: string[]; longer: string[] }> {
   const { memberId, name: applied } = candidateOf(whole)
   const branches = await branchesOf(ctx, whole)
   const all = await listEver(ctx, whole.county, branches)
@@ -69,13 +69,13 @@ async function othersOf(ctx: Context, whole: Whole): Promise<{ name: string; oth
 }
 
 /** The name, and where there is a namesake the end of the number of the case: an agenda is read by every member, so nothing of the identity number. */
-export async function calledAt(ctx: Context, whole: Whole): Promise<string> {
+export async function calledAt(ctx: Context, whole: CaseDetail): Promise<string> {
   const { name, others } = await othersOf(ctx, whole)
   return others.includes(name) ? `${name}（编号${whole.number.slice(-4)}）` : name
 }
 
 /** Why a vote about this person decides nothing; undefined when it does. */
-function amissIn({ resolution, kinds, heldOn }: Resolved, motion: Motion, way: Way): Sentence | undefined {
+function amissIn({ resolution, kinds, heldOn }: Resolved, motion: Motion, way: Way): LocalizedText | undefined {
   if (!motionsIn(way).includes(motion))
     return say('预备期只能延长一次，这次只能转正或者取消资格。', 'A probation is extended once; now it is full membership or cancellation.')
   if (!kinds.includes('GENERAL_MEETING') && !(motion === 'REVIEW' && kinds.includes('COMMITTEE_MEETING')))
@@ -103,11 +103,11 @@ function countedIn({ resolution }: Resolved): Answers {
 interface Outcome {
   /** The step that follows, with what it brings. */
   decided?: { step: string; motion: Motion; heldOn: string; answers: Answers }
-  amiss: Sentence | null
+  amiss: LocalizedText | null
 }
 
 /** What the confirmed meetings of the branch have resolved about this person, since it could be resolved. */
-export async function outcomeOf(ctx: Context, whole: Whole): Promise<Outcome> {
+export async function outcomeOf(ctx: Context, whole: CaseDetail): Promise<Outcome> {
   const way = wayOf(whole)
   const steps = open[way.state]
   if (steps === undefined) return { amiss: null }
@@ -117,7 +117,7 @@ export async function outcomeOf(ctx: Context, whole: Whole): Promise<Outcome> {
     .map((key) => said(way.answers, key))
     .toSorted((a, b) => b.localeCompare(a))
   const used = whole.rows.map(({ answers }) => said(answers, 'gathering'))
-  let amiss: Sentence | null = null
+  let amiss: LocalizedText | null = null
   for (const vote of await resolvedSince(ctx, whole.county, await branchesOf(ctx, whole), since)) {
     const { gatheringId, heldOn, resolution } = vote
     const named = namedIn(resolution.title, [name, ...others, ...longer])
@@ -146,13 +146,13 @@ export async function outcomeOf(ctx: Context, whole: Whole): Promise<Outcome> {
 }
 
 /** A record can be corrected after it was confirmed, so whoever approves has it looked at again. @throws DomainError WRONG_STATE */
-export async function mustStillHold(ctx: Context, whole: Whole): Promise<void> {
+export async function mustStillHold(ctx: Context, whole: CaseDetail): Promise<void> {
   const { answers } = whole.life
   const holds = await ctx.find(sql`
     select from meetings.gathering g, jsonb_array_elements(g.resolutions) r
     where g.id = ${said(answers, 'gathering')} and r ->> 'title' = ${said(answers, 'resolved')} and (r ->> 'passed')::boolean`)
   if (holds !== undefined) return
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     '会议记录更正以后，这项决议没有通过；或者会是在别的党委那里开的，无法核对。请退回支部重新办。',
     'The record of the meeting was corrected, and the resolution did not pass; or it was held under another committee and cannot be checked. Send it back to the branch.',
@@ -166,7 +166,7 @@ async function kindFor(ctx: Context, branchId: string, motion: Motion | undefine
 }
 
 /** Gatherings on whose agenda it stands, and the next few that it could be put on. */
-export async function gatheringsFor(ctx: Context, whole: Whole, today: string) {
+export async function gatheringsFor(ctx: Context, whole: CaseDetail, today: string) {
   const way = wayOf(whole)
   const motions = motionsIn(way)
   const [motion] = motions
@@ -181,7 +181,7 @@ export async function gatheringsFor(ctx: Context, whole: Whole, today: string) {
 }
 
 /** Why this probation cannot be extended by so many months. */
-export function extensionAmiss({ answers, county }: Way, months: number): Sentence | undefined {
+export function extensionAmiss({ answers, county }: Way, months: number): LocalizedText | undefined {
   const { day } = extendedTo(said(answers, 'admittedOn'), months, county)
   const { earliest, latest, sentence } = probationExtendedUntil(said(answers, 'admittedOn'), county)
   if (day >= earliest && day <= latest) return undefined
@@ -193,15 +193,15 @@ export async function putItem(
   ctx: Context,
   services: Services,
   branch: Node,
-  whole: Whole,
+  whole: CaseDetail,
   gatheringId: string,
   { motion, day, months = 0 }: BodyOf<typeof putOnAgenda>,
 ): Promise<void> {
   const way = wayOf(whole)
   if (!motionsIn(way).includes(motion))
-    throw cannot('WRONG_STATE', '现在不能表决这一项，请看下一步是什么。', 'This cannot be voted on now; see what comes next.')
+    throw domainError('WRONG_STATE', '现在不能表决这一项，请看下一步是什么。', 'This cannot be voted on now; see what comes next.')
   const amiss = motion === 'EXTEND' ? extensionAmiss(way, months) : undefined
-  if (amiss !== undefined) throw wrong('DATES_DISAGREE', 'body.months', amiss.zh, amiss.en)
+  if (amiss !== undefined) throw validationError('DATES_DISAGREE', 'body.months', amiss.zh, amiss.en)
   const item = {
     id: itemOf(candidateOf(whole).memberId, motion),
     title: motionInWords(motion, await calledAt(ctx, whole), months),
@@ -209,9 +209,10 @@ export async function putItem(
   }
   const planned = (await stillToMeet(ctx, branch.county, branch.id, '-infinity')).find(({ id }) => id === gatheringId)
   const on = planned?.day ?? day
-  if (on === undefined) throw wrong('INVALID', 'body.day', '请选开会的日子。', 'Choose the day of the meeting.')
+  if (on === undefined) throw validationError('INVALID', 'body.day', '请选开会的日子。', 'Choose the day of the meeting.')
   const earliest = earliestOf(open[way.state]?.[motion] ?? '', way)
-  if (earliest !== null && on < earliest.day) throw wrong('DATES_DISAGREE', 'body.day', earliest.sentence.zh, earliest.sentence.en)
+  if (earliest !== null && on < earliest.day)
+    throw validationError('DATES_DISAGREE', 'body.day', earliest.sentence.zh, earliest.sentence.en)
   const kind = await kindFor(ctx, branch.id, motion)
   const params = { organisationId: branch.id, gatheringId }
   if (planned === undefined) {
@@ -221,7 +222,7 @@ export async function putItem(
     return
   }
   if (!planned.kinds.includes(kind))
-    throw cannot('KIND_NOT_APPLICABLE', '这次会议不能表决这一项，请另外安排。', 'That meeting cannot vote on this; plan another.')
+    throw domainError('KIND_NOT_APPLICABLE', '这次会议不能表决这一项，请另外安排。', 'That meeting cannot vote on this; plan another.')
   const { title, segments, groupId, mode, place, plannedStart, plannedEnd, hostId, agenda, guests, version } = await storedGathering(
     ctx,
     branch,

@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { DuesAccount, DuesAssessment } from '#contract/membership/dues'
 import { nameOf } from '#modules/directory/organisations'
-import { type Context, type Node, type RawBuilder, type Secrets, sql, wrong } from '#platform'
+import { type Context, type Node, type RawBuilder, type Secrets, sql, validationError } from '#platform'
 import {
   dayOf,
   type DuesMonth,
@@ -12,7 +12,7 @@ import {
   type MonthPart,
   monthsInWords,
   paidThrough,
-  type When,
+  type RuleContext,
 } from '#rules'
 import { listEntries } from './entries.ts'
 
@@ -57,7 +57,7 @@ export interface Account extends Payer {
   paidUntil: string | null
 }
 
-export const whenAt = (ctx: Context, { county }: { county: string }): When => ({ on: dayOf(ctx.now), at: county })
+export const whenAt = (ctx: Context, { county }: { county: string }): RuleContext => ({ on: dayOf(ctx.now), at: county })
 export const thisMonth = (ctx: Context): string => dayOf(ctx.now).slice(0, 7)
 
 const isAtHome = sql`(m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL'
@@ -148,16 +148,16 @@ export async function takeAccounts<Item extends { memberId: string }>(
     if (account !== undefined) return { ...item, account, path }
     const zh = '名单里有人不在本支部，或列了两次。党费交给组织关系所在的支部，请刷新名单再试。'
     const en = 'Somebody is not in this branch, or is named twice. Dues are paid to the home branch; open the list again.'
-    throw wrong('NOT_ON_ROSTER', `${path}.memberId`, zh, en)
+    throw validationError('NOT_ON_ROSTER', `${path}.memberId`, zh, en)
   })
 }
 
 /** @throws DomainError TOO_FAR_AHEAD */
-export function refuseAhead(month: string, when: When, path: string): void {
+export function refuseAhead(month: string, when: RuleContext, path: string): void {
   const last = lastMonthAhead(when)
   if (month <= last) return
   const { zh, en } = monthsInWords(last)
-  throw wrong('TOO_FAR_AHEAD', path, `现在最远只能办到${zh}。`, `Today nothing is done beyond ${en}.`)
+  throw validationError('TOO_FAR_AHEAD', path, `现在最远只能办到${zh}。`, `Today nothing is done beyond ${en}.`)
 }
 
 export const secretOf = (secrets: Secrets, { sealed }: Stored): Secret => JSON.parse(secrets.open(sealed ?? Buffer.alloc(0))) as Secret

@@ -3,8 +3,20 @@ import type { z } from 'zod'
 import type { DuesBook, putAssessments } from '#contract/membership/dues'
 import type { BodyOf } from '#contract/operation'
 import { findGoLiveDay } from '#modules/directory/organisations'
-import { accountsOf, type Context, DomainError, hashOf, idOf, insert, type Node, notify, type Secrets, sql, wrong } from '#platform'
-import { declaredAmiss, duesCategories, fixedDues, monthlyDues, monthsInWords, type When } from '#rules'
+import {
+  accountsOf,
+  type Context,
+  DomainError,
+  hashOf,
+  idOf,
+  insert,
+  type Node,
+  notify,
+  type Secrets,
+  sql,
+  validationError,
+} from '#platform'
+import { declaredAmiss, duesCategories, fixedDues, monthlyDues, monthsInWords, type RuleContext } from '#rules'
 import { type Account, refuseAhead, type Secret, secretOf, takeAccounts, thisMonth, whenAt } from './accounts.ts'
 
 type Asked = BodyOf<typeof putAssessments>
@@ -16,7 +28,7 @@ const januaryOf = (month: string) => `${month.slice(0, 4)}-01`
 export const isAssessed = ({ assessed }: Account, month: string): boolean => assessed.some(({ from }) => from >= januaryOf(month))
 
 /** Not before the month of the admission meeting, nor before last year: an earlier month is a slip of the pen. */
-const earliestOf = ({ joinedOn }: Account, { on }: When) =>
+const earliestOf = ({ joinedOn }: Account, { on }: RuleContext) =>
   [joinedOn.slice(0, 7), `${Number(on.slice(0, 4)) - 1}-01`].toSorted().at(-1) ?? ''
 
 /** For each who is not assessed this year: last year's, or in a village what a farmer pays there. A new member pays from the admission meeting. */
@@ -38,15 +50,15 @@ export async function proposalsFor(ctx: Context, secrets: Secrets, branch: Node,
   })
 }
 
-function refuseAmiss(item: Asked['items'][number] & { account: Account; path: string }, { reason, anew }: Asked, when: When): void {
+function refuseAmiss(item: Asked['items'][number] & { account: Account; path: string }, { reason, anew }: Asked, when: RuleContext): void {
   const { account, path, from } = item
   const { name } = account
   const amiss = declaredAmiss(item, when)
-  if (amiss !== undefined) throw wrong('INVALID', `${path}.fen`, `${name}：${amiss.zh}`, `${name}: ${amiss.en}`)
+  if (amiss !== undefined) throw validationError('INVALID', `${path}.fen`, `${name}：${amiss.zh}`, `${name}: ${amiss.en}`)
   refuseAhead(from, when, `${path}.from`)
   if (from < earliestOf(account, when)) {
     const { zh, en } = monthsInWords(earliestOf(account, when))
-    throw wrong(
+    throw validationError(
       'DATES_DISAGREE',
       `${path}.from`,
       `${name}最早从${zh}算起：党费从支部大会通过入党的那个月交起，这里最早记到去年1月。`,
@@ -54,14 +66,14 @@ function refuseAmiss(item: Asked['items'][number] & { account: Account; path: st
     )
   }
   if (reason === undefined && (anew === true || isAssessed(account, from)))
-    throw wrong(
+    throw validationError(
       'REASON_NEEDED',
       'body.reason',
       `${name}这一年的党费已经核定，年内一般不变。要改请写明原因，如“3月起调资”。`,
       `The dues of ${name} are set for that year. To change them say why, such as “a rise from March”.`,
     )
   if (anew === true && account.months.some(({ paid }) => paid !== 0))
-    throw wrong(
+    throw validationError(
       'DATES_DISAGREE',
       'body.anew',
       `${name}在这里已经交过党费，不能再改从哪个月记起。`,

@@ -3,8 +3,8 @@ import type { z } from 'zod'
 import type { DuesBook, putBankAccount, putClerks } from '#contract/membership/dues'
 import type { BodyOf } from '#contract/operation'
 import { holds, roleNames } from '#contract/roles'
-import { findNode, superiorsOf, trailOf } from '#modules/directory/organisations'
-import { accountsOf, cannot, type Context, holdersOf, inTurn, type Node, put, sql, tell, wrong } from '#platform'
+import { findNode, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
+import { accountsOf, domainError, type Context, holdersOf, advisoryLock, type Node, put, sql, notifyAll, validationError } from '#platform'
 import { accountsAt } from './accounts.ts'
 
 type Shown = z.output<typeof DuesBook>
@@ -18,7 +18,7 @@ export const collects = ({ kind }: Pick<Node, 'kind'>): boolean => collecting.in
 export const hasBook = (node: Pick<Node, 'kind'>): boolean => collects(node) || receiving.includes(node.kind)
 
 export const keepsNone = ({ name }: Node) =>
-  cannot(
+  domainError(
     'KIND_NOT_APPLICABLE',
     `${name}不收党费：党员把党费交给组织关系所在的支部，支部上缴党委。`,
     `${name} collects no dues: members pay them to their home branch, which remits them to its committee.`,
@@ -54,8 +54,8 @@ export async function readBook(ctx: Context, node: Node): Promise<Book> {
 const notTheClerk = ({ clerks }: Book) => {
   const names = clerks.map(({ name }) => name)
   return names.length === 0
-    ? cannot('NOT_THE_CLERK', '请先定下支部由谁管党费。', 'Say first who keeps the dues of the branch.')
-    : cannot(
+    ? domainError('NOT_THE_CLERK', '请先定下支部由谁管党费。', 'Say first who keeps the dues of the branch.')
+    : domainError(
         'NOT_THE_CLERK',
         `党费由${names.join('、')}管，基数和每个人的金额别人看不到。要换人，请支部书记办理。`,
         `The dues are kept by ${names.join(', ')}; nobody else sees bases and single amounts. The secretary can name another clerk.`,
@@ -71,7 +71,7 @@ export async function mustKeep(ctx: Context, node: Node): Promise<Book> {
 
 /** The committees above, the nearest first. A general branch has no book. */
 export const committeesAbove = async (ctx: Context, { path }: Node): Promise<{ id: string }[]> =>
-  trailOf(path, await superiorsOf(ctx, [path]))
+  ancestorsOf(path, await superiorsOf(ctx, [path]))
     .filter(({ kind }) => receiving.includes(kind))
     .toReversed()
 
@@ -101,18 +101,23 @@ export async function everybodyAt(ctx: Context, branch: Node): Promise<string[]>
 
 /** The members are told, so that nobody looks at their bases unnoticed. @throws DomainError NOT_THE_CLERK, KIND_NOT_APPLICABLE, INVALID */
 export async function nameClerks(ctx: Context, branch: Node, { day, clerks }: BodyOf<typeof putClerks>): Promise<void> {
-  await inTurn(ctx, `book of ${branch.id}`)
+  await advisoryLock(ctx, `book of ${branch.id}`)
   const book = await readBook(ctx, branch)
   if (!book.collects) throw keepsNone(branch)
   const named = book.officers.filter(({ accountId }) => clerks.includes(accountId))
   if (named.length !== clerks.length)
-    throw wrong('INVALID', 'body.clerks', '请从本支部的书记和记录人里选。', 'Choose among the secretary and the recorders of this branch.')
+    throw validationError(
+      'INVALID',
+      'body.clerks',
+      '请从本支部的书记和记录人里选。',
+      'Choose among the secretary and the recorders of this branch.',
+    )
   if (day === book.day && named.length === book.clerks.length && named.every(({ keeps }) => keeps)) return
   if (!book.arranges) throw notTheClerk(book)
   await ctx.query(put('dues.book', ['county', 'organisationId'], { county: branch.county, organisationId: branch.id, day, clerks }))
   ctx.happened('dues.clerks.named', branch, branch.id)
   const names = named.map(({ name }) => name)
-  await tell(ctx, await everybodyAt(ctx, branch), {
+  await notifyAll(ctx, await everybodyAt(ctx, branch), {
     kind: 'dues.clerks',
     title: { zh: `党费每月${day}日交给${names.join('、')}`, en: `Dues are paid to ${names.join(', ')} on day ${day} of each month` },
     body: {
@@ -128,12 +133,12 @@ export async function nameClerks(ctx: Context, branch: Node, { day, clerks }: Bo
 /** Whoever else keeps the book there is told: another account is how money is led away. @throws DomainError KIND_NOT_APPLICABLE */
 export async function setBankAccount(ctx: Context, node: Node, bank: BodyOf<typeof putBankAccount>): Promise<void> {
   const book = await readBook(ctx, node)
-  if (book.collects) throw cannot('KIND_NOT_APPLICABLE', '党费专户由党委登记。', 'The account for dues is that of a committee.')
+  if (book.collects) throw domainError('KIND_NOT_APPLICABLE', '党费专户由党委登记。', 'The account for dues is that of a committee.')
   await ctx.query(put('dues.book', ['county', 'organisationId'], { county: node.county, organisationId: node.id, bank }))
   ctx.happened('dues.account.set', node, node.id)
   const others = book.clerks.filter(({ isMe }) => !isMe)
   const end = bank.number.slice(-4)
-  await tell(ctx, others, {
+  await notifyAll(ctx, others, {
     kind: 'dues.account',
     title: { zh: `${ctx.account.name}登记了党费专户`, en: `${ctx.account.name} has set the account for dues` },
     body: {

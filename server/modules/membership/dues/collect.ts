@@ -1,8 +1,8 @@
 /** 收缴: the clerk ticks names. The home branch takes every month that is open, also those from before a transfer. */
 import type { putCollection } from '#contract/membership/dues'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { accountsOf, type Context, DomainError, hashOf, idOf, type Node, notify, type Sentence, sql, wrong } from '#platform'
-import { addMonths, count, inYuan, monthsInWords, toPay, type When } from '#rules'
+import { accountsOf, type Context, DomainError, hashOf, idOf, type Node, notify, type LocalizedText, sql, validationError } from '#platform'
+import { addMonths, count, inYuan, monthsInWords, toPay, type RuleContext } from '#rules'
 import { type Account, accountsAt, refuseAhead, takeAccounts, whenAt } from './accounts.ts'
 import { listEntries, type NewEntry, recordEntries } from './entries.ts'
 import { holdLiving } from './projections.ts'
@@ -12,7 +12,7 @@ type Asked = BodyOf<typeof putCollection>
 /** Who brought the money, in words. Source: FEE-OWN. @throws DomainError ADVANCED, NOT_ON_ROSTER */
 async function broughtBy(ctx: Context, branch: Node, { through, items }: Asked): Promise<string> {
   if (through === undefined) return ''
-  const advanced = (zh: string, en: string) => wrong('ADVANCED', 'body.through', zh, en)
+  const advanced = (zh: string, en: string) => validationError('ADVANCED', 'body.through', zh, en)
   if (items.length > 1)
     throw advanced(
       '代交要一人一笔地记：不得替一批党员垫交、扣缴。',
@@ -22,7 +22,7 @@ async function broughtBy(ctx: Context, branch: Node, { through, items }: Asked):
   if (relative !== undefined && memberId === undefined) return `亲属${relative}`
   const [other] = memberId === undefined || relative !== undefined ? [] : await accountsAt(ctx, branch, [memberId])
   if (other === undefined || other.memberId === items[0]?.memberId)
-    throw wrong(
+    throw validationError(
       'NOT_ON_ROSTER',
       'body.through',
       '请写亲属的姓名，或选本支部的另一名党员。',
@@ -34,18 +34,24 @@ async function broughtBy(ctx: Context, branch: Node, { through, items }: Asked):
 }
 
 /** @throws DomainError DATES_DISAGREE, INVALID */
-async function refuseOccasion(ctx: Context, branch: Node, { on, gatheringId }: Asked, today: When): Promise<void> {
+async function refuseOccasion(ctx: Context, branch: Node, { on, gatheringId }: Asked, today: RuleContext): Promise<void> {
   const most = count('FEE-TIMES', 'monthsBack', today)
   if (on !== undefined && (on > today.on || on < addMonths(today.on, -most)))
-    throw wrong('DATES_DISAGREE', 'body.on', `请填今天或最近${most}个月里的一天。`, `Enter today, or a day of the last ${most} months.`)
+    throw validationError(
+      'DATES_DISAGREE',
+      'body.on',
+      `请填今天或最近${most}个月里的一天。`,
+      `Enter today, or a day of the last ${most} months.`,
+    )
   if (gatheringId === undefined) return
   const found = await ctx.find(sql`
     select from meetings.gathering where county = ${branch.county} and id = ${gatheringId} and ${ctx.scope.covers(sql`path`)}`)
-  if (found === undefined) throw wrong('INVALID', 'body.gatheringId', '本支部没有这次活动。', 'This branch has no such gathering.')
+  if (found === undefined)
+    throw validationError('INVALID', 'body.gatheringId', '本支部没有这次活动。', 'This branch has no such gathering.')
 }
 
 /** Why what the clerk saw does not hold any more. */
-async function whyNot(ctx: Context, { memberId, name, assessed }: Account, until: string, open: number | null): Promise<Sentence> {
+async function whyNot(ctx: Context, { memberId, name, assessed }: Account, until: string, open: number | null): Promise<LocalizedText> {
   if (assessed.length === 0)
     return { zh: `${name}的党费还没有核定，没有记。`, en: `The dues of ${name} are not set yet; nothing was written.` }
   if (open !== null)
@@ -91,7 +97,7 @@ export async function collect(ctx: Context, branch: Node, batchId: string, asked
     if (sent !== undefined) continue
     const { name } = account
     if (open.late !== null && reason === undefined)
-      throw wrong(
+      throw validationError(
         'PAID_LATE',
         'body.reason',
         `${name}：${open.late.zh}。支部同意补交的，请写明原因。`,

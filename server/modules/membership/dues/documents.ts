@@ -1,6 +1,6 @@
 /** What is printed and carried away: a receipt, the year for the notice board, the ledger in Excel, a transfer for the bank. None of them says a base. */
 import { entryKinds, uses, ways } from '#contract/membership/dues'
-import { centred, type Column, dayInWords, excel, fileName, fonts, note, Sheet, small, workbook } from '#modules/portal/papers'
+import { centred, type Column, formatDay, excel, fileName, fonts, note, PdfDocument, small, workbook } from '#modules/portal/papers'
 import { type Context, type Node, sql } from '#platform'
 import { citationOf, inCapitals, inYuan, monthsInWords } from '#rules'
 import type { Book } from './clerks.ts'
@@ -29,7 +29,7 @@ export async function writeReceipt(entry: Entry) {
   const { number, kind, fen, central, name, organisationName, months, way, use, through, byName, on } = entry
   const [usual, other] = titles[kind]
   const title = entry.reverses === null ? `${usual}${entry.reversed ? '（已冲销，作废）' : ''}` : '党费冲销凭单'
-  const sheet = new Sheet(await fonts(), { title, foot: `${organisationName}　${title}　${number}`, at: new Date(on) })
+  const sheet = new PdfDocument(await fonts(), { title, foot: `${organisationName}　${title}　${number}`, at: new Date(on) })
   sheet.title(title)
   sheet.right(`编号：${number}`, note, 0)
   sheet.gap(6)
@@ -58,15 +58,15 @@ export async function writeReceipt(entry: Entry) {
   sheet.gap(10)
   if (kind === 'VOLUNTARY' && central > 0) sheet.paragraph('中央组织部收到后另给本人出具收据。', note, 0)
   sheet.paragraph(`依据：${citationOf('FEE-YEARLY')}`, note, 0)
-  sheet.closing(organisationName, dayInWords(on))
+  sheet.closing(organisationName, formatDay(on))
   return { content: await sheet.finish(1), name: fileName([title, name, number], 'pdf') }
 }
 
 export async function writePublication({ organisationName, year, on, byName, opening, kinds, central, closing, ...rest }: Publication) {
   const title = `${year}年党费收缴、使用情况`
-  const sheet = new Sheet(await fonts(), { title, foot: `${organisationName}　${title}`, at: new Date(on) })
+  const sheet = new PdfDocument(await fonts(), { title, foot: `${organisationName}　${title}`, at: new Date(on) })
   sheet.title(organisationName, title)
-  sheet.paragraph(`现将${year}年1月1日至${dayInWords(on < `${year}-12-31` ? on : `${year}-12-31`)}的党费收支公布如下，请党员监督。`, small)
+  sheet.paragraph(`现将${year}年1月1日至${formatDay(on < `${year}-12-31` ? on : `${year}-12-31`)}的党费收支公布如下，请党员监督。`, small)
   sheet.gap(8)
   const line = (text: string, fen: number, bold = false) => [{ text, bold }, centred(inYuan(fen), bold)]
   const of = (out: boolean) =>
@@ -89,7 +89,7 @@ export async function writePublication({ organisationName, year, on, byName, ope
   if (rest.withheld)
     sheet.paragraph('本支部按收入交党费的人少，公布总数就能推算出个人收入，所以收缴、上缴的数额不在表内，由上级党委合并公布。', note, 0)
   sheet.paragraph(`有疑问请问${byName}。依据：${citationOf('FEE-YEARLY')}`, note, 0)
-  sheet.closing(organisationName, dayInWords(on))
+  sheet.closing(organisationName, formatDay(on))
   return { content: await sheet.finish(1), name: fileName([organisationName, title], 'pdf') }
 }
 

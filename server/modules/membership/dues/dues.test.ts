@@ -10,48 +10,53 @@ import { transferMember } from '#contract/directory/members'
 import type { BodyIn } from '#contract/operation'
 import { putChange } from '#contract/directory/organisations'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { changeStanding } from '#modules/directory/members'
 import { type Node, setClock, sql } from '#platform'
 import { fenOf, inYuan } from '#rules'
 import { monthlyVectors, payingOn, payingVectors, voluntaryVectors } from '#rules/vectors'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { assess, assessAsProposed, bookOf, collect, nameClerks, relieve, remit, ticked, writeEntry } from '../../../test/dues.ts'
 import { registerMembers } from '../../../test/membership.ts'
 import { readPdf } from '../../../test/pdf.ts'
-import { type Planted, smallTree } from '../../../test/tree.ts'
+import { type TestOrganisation, smallTree } from '../../../test/tree.ts'
 import { signForTest } from './providers.ts'
 
-const below = (name: string, kind: Planted['kind'] = 'BRANCH'): Planted => ({ name, kind, above: '甲镇党委', county: '532530' })
+const below = (name: string, kind: TestOrganisation['kind'] = 'BRANCH'): TestOrganisation => ({
+  name,
+  kind,
+  above: '甲镇党委',
+  county: '532530',
+})
 const elsewhere = '丙村党支部'
 const names = Array.from({ length: 14 }, (_, n) => `第${n}党支部`)
-const secondTown: Planted[] = [
+const secondTown: TestOrganisation[] = [
   { ...below('丁镇党委', 'GRASSROOTS_COMMITTEE'), above: '甲县委' },
   { ...below('丁村党总支', 'GENERAL_BRANCH'), above: '丁镇党委' },
   { ...below('丁村党支部'), above: '丁村党总支' },
 ]
-let home: OpenTestHouse
+let testApp: TestApp
 let town: Node
 let admin: Person
 
 beforeAll(async () => {
   setClock(new Date(`${payingOn}T09:00:00+08:00`))
-  home = await openTestHouse([...smallTree, ...names.map((name) => below(name)), below('临时党支部', 'TEMP_BRANCH'), ...secondTown], {
+  testApp = await createTestApp([...smallTree, ...names.map((name) => below(name)), below('临时党支部', 'TEMP_BRANCH'), ...secondTown], {
     demo: true,
   })
-  town = home.node('甲镇党委')
-  admin = await home.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' })
+  town = testApp.node('甲镇党委')
+  admin = await testApp.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' })
 })
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 /** A branch of its own for a test: its recorder keeps the book, and its first member has a phone. */
 async function newBranch(count: number, more: Parameters<typeof registerMembers>[3] = {}, name = names.pop() ?? '') {
-  const branch = home.node(name)
-  const secretary = await home.signIn('BRANCH_SECRETARY', branch, { name: '李阿普' })
-  const clerk = await home.signIn('RECORDER', branch, { name: '白云芬' })
+  const branch = testApp.node(name)
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李阿普' })
+  const clerk = await testApp.signIn('RECORDER', branch, { name: '白云芬' })
   const ids = await registerMembers(secretary, branch, count, more)
   const [one = '', two = ''] = ids
-  const member = await home.signIn('MEMBER', branch, { name: '张建国', memberId: one })
+  const member = await testApp.signIn('MEMBER', branch, { name: '张建国', memberId: one })
   await nameClerks(clerk, branch)
   const at = { organisationId: branch.id }
   const batch = () => ({ ...at, batchId: randomUUID() })
@@ -66,18 +71,18 @@ const tasks = async (who: Person) =>
   (await who.call(listMyTasks)).items.flatMap(({ kind }) => (kind.startsWith('dues.') ? kind.slice(5) : []))
 const told = async ({ accountId }: Person) =>
   (
-    await home.inside((ctx) =>
+    await testApp.inside((ctx) =>
       ctx.query(sql<{ zh: string }>`select title->>'zh' as zh from platform.notification where account_id = ${accountId}`),
     )
   ).map(({ zh }) => zh)
 async function reorganise({ id }: Node, change: BodyIn<typeof putChange>['change']) {
   const [department, other] = [
-    await home.signIn('ORG_DEPARTMENT', '甲县委'),
-    await home.signIn('ORG_DEPARTMENT', '甲县委', { name: '王五' }),
+    await testApp.signIn('ORG_DEPARTMENT', '甲县委'),
+    await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '王五' }),
   ]
   const params = { organisationId: id, changeId: randomUUID() }
   const body = { documentNo: `甲组${id.slice(-4)}号`, decidedOn: payingOn, effectiveOn: payingOn, change }
-  return agreed(other, () => department.call(putChange, { params, body }))
+  return withApproval(other, () => department.call(putChange, { params, body }))
 }
 const fen = (yuan: string) => fenOf(yuan) ?? null
 
@@ -168,7 +173,7 @@ test('base and amount are seen by the member and the clerk, and by nobody else',
   const { branch, secretary, clerk, one, two, member, at, batch } = await newBranch(2)
   await assess(clerk, branch, one, { fen: 432_150 })
   const entryId = (await collect(clerk, branch, [one]))[0]?.entryId ?? ''
-  const fellow = await home.signIn('MEMBER', branch, { name: '李建国', memberId: two })
+  const fellow = await testApp.signIn('MEMBER', branch, { name: '李建国', memberId: two })
   const seen = [await bookOf(secretary, branch), await bookOf(admin, town), await fellow.call(contract.getMyDues), await told(member)]
   expect(JSON.stringify(seen).replaceAll(/[\da-f-]{36}/g, '')).not.toMatch(/432|43\.2/)
   expect((await bookOf(secretary, branch)).people).toContainEqual(expect.objectContaining({ memberId: one, paidUntil: '2026-06' }))
@@ -187,12 +192,12 @@ test('base and amount are seen by the member and the clerk, and by nobody else',
   expect((await fellow.refusal(contract.getMyReceipt, { params: { entryId } })).code).toBe('NOT_FOUND')
   expect((await admin.refusal(contract.getReceipt, { params: { organisationId: town.id, entryId } })).code).toBe('NOT_FOUND')
   expect(textOf(await member.call(contract.getMyReceipt, { params: { entryId } }))).not.toContain('4321')
-  const { dump } = await home.inside((ctx) =>
+  const { dump } = await testApp.inside((ctx) =>
     ctx.get(sql<{ dump: string }>`select encode(sealed, 'escape') as dump from dues.assessment where member_id = ${one}`),
   )
   expect(dump).not.toMatch(/4321|SALARY/)
   // A recorder does not take the book from its clerk; the secretary does, and the members hear of it.
-  const second = await home.signIn('RECORDER', branch, { name: '王二' })
+  const second = await testApp.signIn('RECORDER', branch, { name: '王二' })
   expect((await second.refusal(contract.putClerks, { params: at, body: { day: 5, clerks: [second.accountId] } })).code).toBe(
     'NOT_THE_CLERK',
   )
@@ -223,7 +228,7 @@ test('the same payment twice is one, also from two clerks at once; a mistake is 
   expect(await own(member)).toMatchObject({ paidUntil: null, months: [{ paid: 0 }, { paid: 20 }, { paid: 0 }] })
   expect(await told(member)).toContain('您的一笔党费记录冲销了')
   expect(textOf(await clerk.call(contract.getReceipt, { params: { ...at, entryId } }))).toContain('已冲销，作废')
-  const client = new pg.Client({ connectionString: home.url, options: `-c role=yigongli_app -c app.scope=${branch.path}` })
+  const client = new pg.Client({ connectionString: testApp.url, options: `-c role=yigongli_app -c app.scope=${branch.path}` })
   await client.connect()
   const touched = []
   for (const what of ['select from dues.entry', 'update dues.entry set fen = 1', 'delete from dues.entry', 'delete from dues.assessment'])
@@ -253,23 +258,23 @@ test('online: only what the provider has signed is written, once; paid twice it 
   expect((await member.refusal(contract.putMyOrder, order(1))).code).toBe('NOT_THE_AMOUNT')
   await member.call(contract.putMyOrder, order(1500))
   const params = { code: 'test' }
-  const sign = (more: object) => signForTest(home.house.services, { orderId, fen: 1500, reference: orderId.slice(-12), ...more })
-  const refusal = async (body: ReturnType<typeof sign>) => (await home.stranger.refusal(contract.tellPaid, { params, body })).code
+  const sign = (more: object) => signForTest(testApp.app.services, { orderId, fen: 1500, reference: orderId.slice(-12), ...more })
+  const refusal = async (body: ReturnType<typeof sign>) => (await testApp.stranger.refusal(contract.tellPaid, { params, body })).code
   expect(await refusal({ ...sign({}), signature: sign({ fen: 1 }).signature })).toBe('NOT_SIGNED')
   expect(await refusal(sign({ fen: 1 }))).toBe('NOT_THE_AMOUNT')
   expect((await clerk.refusal(contract.payForTest, { params: { orderId } })).code).toBe('NOT_FOUND')
   // Before the notice arrives the clerk takes cash for the same month.
   await collect(clerk, branch, [one])
-  await Promise.all([1, 2, 3].map(() => home.stranger.call(contract.tellPaid, { params, body: sign({}) })))
+  await Promise.all([1, 2, 3].map(() => testApp.stranger.call(contract.tellPaid, { params, body: sign({}) })))
   await member.call(contract.payForTest, { params: { orderId } })
   expect(await refusal(sign({ reference: 'another' }))).toBe('ID_TAKEN')
   expect((await own(member)).entries.map(({ way }) => way)).toEqual(['ONLINE', 'CASH'])
   expect(await ticked(clerk, branch, [one], '2026-08')).toMatchObject([{ fen: 1500 }])
   expect(await refused({ kind: 'REVERSAL', entryId: orderId, note: '退' })).toBe('WRONG_STATE')
   // Outside the demo there is no such provider.
-  home.house.services.demo = false
+  testApp.app.services.demo = false
   expect([await refusal(sign({})), (await member.call(contract.getMyDues)).providers]).toEqual(['NOT_FOUND', []])
-  home.house.services.demo = true
+  testApp.app.services.demo = true
 })
 
 test('relief is approved by the committee, and by nobody in their own case', async () => {
@@ -281,7 +286,7 @@ test('relief is approved by the committee, and by nobody in their own case', asy
   expect(textOf(await member.call(getMyCasePaper, { params }))).toMatch(
     /党费减免批复.*张建国同志.*2026年5月1日.*7月31日.*少交党费，共3个月.*1\.00元.*甲镇党委（盖章）/,
   )
-  const head = await home.signIn('BRANCH_SECRETARY', branch, { name: '李建国', memberId: two })
+  const head = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李建国', memberId: two })
   const caseId = randomUUID()
   const answers = { member: { memberId: two, name: '李建国' }, hardship: '困难', relief: 'EXEMPT', months: 2 }
   await clerk.call(cases.openCase, { params: { ...at, caseId }, body: { procedure: 'dues-relief', version: 1, answers } })
@@ -290,8 +295,8 @@ test('relief is approved by the committee, and by nobody in their own case', asy
 })
 
 test('a temporary branch collects nothing', async () => {
-  const secretary = await home.signIn('BRANCH_SECRETARY', '临时党支部')
-  const asked = { params: { organisationId: home.node('临时党支部').id }, body: { day: 5, clerks: [secretary.accountId] } }
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', '临时党支部')
+  const asked = { params: { organisationId: testApp.node('临时党支部').id }, body: { day: 5, clerks: [secretary.accountId] } }
   expect((await secretary.refusal(contract.putClerks, asked)).code).toBe('KIND_NOT_APPLICABLE')
 })
 
@@ -299,9 +304,9 @@ test('open months go along to another county, and months without a membership ar
   const [from, to] = [await newBranch(2), await newBranch(1, {}, elsewhere)]
   await assess(from.clerk, from.branch, from.one, { fen: 300_000, from: '2026-03' })
   await collect(from.clerk, from.branch, [from.one], { until: '2026-04' })
-  const province = await home.signIn('COMMITTEE_ADMIN', '省委')
+  const province = await testApp.signIn('COMMITTEE_ADMIN', '省委')
   await province.call(transferMember, {
-    params: { organisationId: home.node('省委').id, memberId: from.one },
+    params: { organisationId: testApp.node('省委').id, memberId: from.one },
     body: { branchId: to.branch.id, since: payingOn },
   })
   const body = { items: [{ memberId: from.one, until: '2026-06', fen: 3000 }] }
@@ -312,11 +317,11 @@ test('open months go along to another county, and months without a membership ar
   expect([(await bookOf(from.clerk, from.branch)).money?.toRemit, (await bookOf(to.clerk, to.branch)).money?.toRemit]).toEqual([3000, 4500])
 
   await assess(from.clerk, from.branch, from.two, { fen: 300_000 })
-  const away = await home.signIn('MEMBER', from.branch, { name: '李建国', memberId: from.two })
-  await home.inside((ctx) =>
-    changeStanding(ctx, home.house.services, town.county, from.two, { kind: 'SUSPENDED', on: payingOn, paper: '决定' }),
+  const away = await testApp.signIn('MEMBER', from.branch, { name: '李建国', memberId: from.two })
+  await testApp.inside((ctx) =>
+    changeStanding(ctx, testApp.app.services, town.county, from.two, { kind: 'SUSPENDED', on: payingOn, paper: '决定' }),
   )
-  expect((await own(await away.elsewhere(home.house))).months.map(({ month }) => month)).toEqual(['2026-06'])
+  expect((await own(await away.elsewhere(testApp.app))).months.map(({ month }) => month)).toEqual(['2026-06'])
 })
 
 test('a branch that is merged hands over its book and its open months; with money in it, it is not dissolved', async () => {
@@ -333,9 +338,9 @@ test('a branch that is merged hands over its book and its open months; with mone
   await writeEntry(from.clerk, from.branch, { kind: 'REVERSAL', entryId, note: '记错' })
   await expect(decide({ kind: 'DISSOLVE' })).rejects.toThrow('党费账上还有结余')
   // A temporary branch has no book that could take it.
-  await expect(decide({ kind: 'MERGE', into: home.node('临时党支部').id })).rejects.toThrow('临时党支部')
+  await expect(decide({ kind: 'MERGE', into: testApp.node('临时党支部').id })).rejects.toThrow('临时党支部')
   await decide({ kind: 'MERGE', into: into.branch.id })
-  await home.catchUp()
+  await testApp.catchUp()
   await writeEntry(admin, town, { kind: 'RECEIVED', remittanceId, fen: 1400, note: '少一元' })
   expect(await collect(into.clerk, into.branch, [from.one])).toMatchObject([{ fen: 1500 }])
   expect(await remit(into.clerk, into.branch, admin, town)).toBe(100 + 1500 + 1500)
@@ -343,13 +348,13 @@ test('a branch that is merged hands over its book and its open months; with mone
 
 test('nothing is dissolved while a sum is unchecked, and what a provider tells afterwards is written in a book that is kept', async () => {
   const [gone, next, last] = [await newBranch(2), await newBranch(1), await newBranch(1)]
-  const payers = [gone.member, await home.signIn('MEMBER', gone.branch, { name: '李建国', memberId: gone.two }), next.member]
+  const payers = [gone.member, await testApp.signIn('MEMBER', gone.branch, { name: '李建国', memberId: gone.two }), next.member]
   for (const { clerk, branch, ids } of [gone, next]) for (const id of ids) await assess(clerk, branch, id, { fen: 300_000 })
   const notices = []
   for (const payer of payers) {
     const orderId = randomUUID()
     await payer.call(contract.putMyOrder, { params: { orderId }, body: { provider: 'test', until: '2026-06', fen: 1500 } })
-    notices.push({ params: { code: 'test' }, body: signForTest(home.house.services, { orderId, fen: 1500, reference: orderId }) })
+    notices.push({ params: { code: 'test' }, body: signForTest(testApp.app.services, { orderId, fen: 1500, reference: orderId }) })
   }
   await collect(gone.clerk, gone.branch, [gone.one])
   const { id: remittanceId } = await writeEntry(gone.clerk, gone.branch, { kind: 'REMITTED', fen: 1500 })
@@ -357,14 +362,14 @@ test('nothing is dissolved while a sum is unchecked, and what a provider tells a
     params: { organisationId: town.id, memberId: gone.one },
     body: { branchId: last.branch.id, since: payingOn },
   })
-  await home.inside((ctx) => changeStanding(ctx, home.house.services, town.county, gone.two, { kind: 'DIED', on: payingOn, paper: '' }))
+  await testApp.inside((ctx) => changeStanding(ctx, testApp.app.services, town.county, gone.two, { kind: 'DIED', on: payingOn, paper: '' }))
   await expect(reorganise(gone.branch, { kind: 'DISSOLVE' })).rejects.toThrow('交给甲镇党委的党费没有核对')
   const { id: entryId } = await writeEntry(admin, town, { kind: 'RECEIVED', remittanceId, fen: 1500 })
   await reorganise(gone.branch, { kind: 'DISSOLVE' })
   await expect(writeEntry(admin, town, { kind: 'REVERSAL', entryId, note: '看错' })).rejects.toThrow('对方已经撤销')
   await reorganise(next.branch, { kind: 'MERGE', into: last.branch.id })
   const before = (await bookOf(admin, town)).money?.balance ?? 0
-  for (const notice of [...notices, ...notices]) await home.stranger.call(contract.tellPaid, notice)
+  for (const notice of [...notices, ...notices]) await testApp.stranger.call(contract.tellPaid, notice)
   expect([(await bookOf(last.clerk, last.branch)).money?.toRemit, (await bookOf(admin, town)).money?.balance]).toEqual([
     3000,
     before + 1500,
@@ -373,8 +378,8 @@ test('nothing is dissolved while a sum is unchecked, and what a provider tells a
 
 test('an allotment is written by who gives it and checked by who gets it, so that both books agree', async () => {
   const { branch, clerk, refused } = await newBranch(1, {}, '丁村党支部')
-  const committee = home.node('丁镇党委')
-  const giver = await home.signIn('COMMITTEE_ADMIN', committee)
+  const committee = testApp.node('丁镇党委')
+  const giver = await testApp.signIn('COMMITTEE_ADMIN', committee)
   expect(await refused({ kind: 'ALLOTTED', fen: 5000, note: '自己记的' })).toBe('KIND_NOT_APPLICABLE')
   const held = { kind: 'CARRIED', fen: 5000, note: '对账单' } as const
   await writeEntry(giver, committee, held)
@@ -439,7 +444,7 @@ test('remitted and checked to the fen, used, published in January, and set again
   expect(balances).toEqual([30, 30.2, 30.4, 1030.4, 0, 1000, 0, 0.01, 0, 20, 7.5])
 
   setClock(new Date('2027-01-04T09:00:00+08:00'))
-  const [later, reader] = [await clerk.elsewhere(home.house), await member.elsewhere(home.house)]
+  const [later, reader] = [await clerk.elsewhere(testApp.app), await member.elsewhere(testApp.app)]
   expect((await tasks(later)).toSorted()).toEqual(['assess', 'collect', 'publish'])
   // One wage among farmers: the sum would tell it.
   const published = async () => {

@@ -1,5 +1,5 @@
 /** Dues 党费: what each member pays, and the book in which an organisation keeps it to the 分. */
-import { consequences } from '#modules/core/cases'
+import { stepHooks } from '#modules/core/cases'
 import { provideOpenWork } from '#modules/directory/organisations'
 import type { Module } from '#platform'
 import { followBooks, moneyLeft } from './projections.ts'
@@ -17,7 +17,7 @@ export const dues: Module = {
   projections: [followBooks],
   tasks: tasksOf,
   provides() {
-    consequences.set('dues-relief', ofReliefs)
+    stepHooks.set('dues-relief', ofReliefs)
     provideOpenWork(moneyLeft)
   },
 }

@@ -2,7 +2,18 @@
 import type { putMyOrder } from '#contract/membership/dues'
 import type { BodyOf } from '#contract/operation'
 import { findNode } from '#modules/directory/organisations'
-import { cannot, type Context, DomainError, hashOf, inNameOf, insert, type Node, type Services, sql, wrong } from '#platform'
+import {
+  domainError,
+  type Context,
+  DomainError,
+  hashOf,
+  onBehalfOf,
+  insert,
+  type Node,
+  type Services,
+  sql,
+  validationError,
+} from '#platform'
 import { inYuan, type MonthPart, toPay } from '#rules'
 import { findAccount, holdAccounts, refuseAhead, whenAt } from './accounts.ts'
 import { collects, committeesAbove, keepsNone } from './clerks.ts'
@@ -14,7 +25,7 @@ import { providersOf, type Signed, signForTest } from './providers.ts'
 export async function order(ctx: Context, services: Services, id: string, asked: BodyOf<typeof putMyOrder>): Promise<string> {
   const provider = providersOf(services).find(({ code }) => code === asked.provider)
   if (provider === undefined)
-    throw wrong(
+    throw validationError(
       'NO_PROVIDER',
       'body.provider',
       '这里不能这样交，请把党费交给支部。',
@@ -32,14 +43,14 @@ export async function order(ctx: Context, services: Services, id: string, asked:
   refuseAhead(asked.until, when, 'body.until')
   const { fen, parts: months, late } = toPay(account.months, asked.until, when)
   if (fen !== asked.fen)
-    throw wrong(
+    throw validationError(
       'NOT_THE_AMOUNT',
       'body.fen',
       `现在应交${inYuan(fen)}元，请刷新再看。`,
       `${inYuan(fen)} yuan are to pay by now; look again.`,
     )
   if (late !== null)
-    throw cannot('PAID_LATE', `${late.zh}。请向支部说明情况后当面补交。`, `${late.en}. Tell your branch why, and pay there.`)
+    throw domainError('PAID_LATE', `${late.zh}。请向支部说明情况后当面补交。`, `${late.en}. Tell your branch why, and pay there.`)
   const book = { county: home.county, organisationId: home.id, path: home.path, organisationName: home.name }
   await ctx.query(
     insert('dues.order', { ...book, id, memberId, name, accountId: ctx.account.id, provider: provider.code, fen, months, contentHash }),
@@ -80,7 +91,7 @@ export async function takeNotice(ctx: Context, services: Services, code: string,
   const provider = providersOf(services).find((each) => each.code === code)
   if (provider === undefined) throw new DomainError('NOT_FOUND')
   const paid = provider.read(notice)
-  if (paid === undefined) throw wrong('NOT_SIGNED', 'body.signature', '签名不对。', 'The signature is not right.')
+  if (paid === undefined) throw validationError('NOT_SIGNED', 'body.signature', '签名不对。', 'The signature is not right.')
   const { orderId: record, reference } = paid
   const { accountId, memberId, name, fen, months, organisationId } = await ctx.as(
     { ...ctx.caller, account: null, post: null, record },
@@ -89,14 +100,14 @@ export async function takeNotice(ctx: Context, services: Services, code: string,
       select organisation_id, member_id, name, account_id, fen::float8, months
       from dues.order where id = ${record} and provider = ${code}`),
   )
-  if (paid.fen !== fen) throw wrong('NOT_THE_AMOUNT', 'body.message', '金额和订单不符。', 'That is not the amount of the order.')
-  await ctx.as({ ...inNameOf({ id: accountId, name, subjectId: memberId }), record }, async (own) => {
+  if (paid.fen !== fen) throw validationError('NOT_THE_AMOUNT', 'body.message', '金额和订单不符。', 'That is not the amount of the order.')
+  await ctx.as({ ...onBehalfOf({ id: accountId, name, subjectId: memberId }), record }, async (own) => {
     await holdAccounts(own, [memberId])
     const contentHash = hashOf([code, reference])
     const before = await own.find(sql<{ contentHash: Buffer }>`select content_hash from dues.entry where id = ${record}`)
     if (before?.contentHash.equals(contentHash) === true) return
     if (before !== undefined)
-      throw cannot('ID_TAKEN', '这张订单已经付过，请把这一笔退回。', 'This order was paid by another payment; refund this one.')
+      throw domainError('ID_TAKEN', '这张订单已经付过，请把这一笔退回。', 'This order was paid by another payment; refund this one.')
     const note = `${provider.words.zh} ${reference}`
     await recordEntries(own, await bookFor(own, organisationId, memberId), [
       { id: record, kind: 'DUES', fen, memberId, name, months, way: 'ONLINE', note, contentHash },

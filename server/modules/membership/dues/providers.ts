@@ -1,7 +1,7 @@
 /** Payment providers. The platform never holds money: it writes an order, sends the member to the provider, and believes only what that has signed. */
 import { timingSafeEqual } from 'node:crypto'
 import { z } from 'zod'
-import type { Sentence, Services } from '#platform'
+import type { LocalizedText, Services } from '#platform'
 
 export interface Signed {
   message: string
@@ -15,7 +15,7 @@ export type Paid = z.output<typeof Paid>
 /** What a bank or another provider implements. Neither function may wait for another machine: both run inside a transaction. */
 export interface Provider {
   code: string
-  words: Sentence
+  words: LocalizedText
   /** The address at which the member pays. The provider learns the order and its amount, not who pays. */
   payAt(order: { id: string; fen: number }): string
   /** What a notice says; undefined unless the provider has signed it. */

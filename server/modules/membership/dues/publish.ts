@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { z } from 'zod'
 import type { DuesPublication } from '#contract/membership/dues'
 import { nameOf } from '#modules/directory/organisations'
-import { cannot, type Context, inTurn, insert, type Node, sql, tell } from '#platform'
+import { domainError, type Context, advisoryLock, insert, type Node, sql, notifyAll } from '#platform'
 import { count, fixedDues } from '#rules'
 import { whenAt } from './accounts.ts'
 import { collects, everybodyAt } from './clerks.ts'
@@ -51,9 +51,9 @@ export async function isTold(ctx: Context, node: Node, year: number): Promise<bo
 
 /** The same figures again change nothing, unless the year has ended since. @throws DomainError NOTHING_ON_RECORD */
 export async function publish(ctx: Context, node: Node, year: number): Promise<Publication> {
-  await inTurn(ctx, `book of ${node.id}`)
+  await advisoryLock(ctx, `book of ${node.id}`)
   if (!(await hasEntries(ctx, node, year)))
-    throw cannot('NOTHING_ON_RECORD', `${year}年账上没有收支。`, `The book has no entry in ${year}.`)
+    throw domainError('NOTHING_ON_RECORD', `${year}年账上没有收支。`, `The book has no entry in ${year}.`)
   const figures = await toTell(ctx, node, year)
   const key = { county: node.county, organisationId: node.id, year }
   const { on } = whenAt(ctx, node)
@@ -66,7 +66,7 @@ export async function publish(ctx: Context, node: Node, year: number): Promise<P
   const [place, byName] = [(last?.place ?? 0) + 1, ctx.account.name]
   await ctx.query(insert('dues.publication', { ...key, place, figures, byName, onDay: on }))
   ctx.happened('dues.year.published', node, node.id)
-  await tell(ctx, collects(node) ? await everybodyAt(ctx, node) : [], {
+  await notifyAll(ctx, collects(node) ? await everybodyAt(ctx, node) : [], {
     kind: 'dues.published',
     title: { zh: `${node.name}公布了${year}年党费收支`, en: `${node.name} has published its dues of ${year}` },
     body: { zh: '收了多少、上缴多少、用在哪里。', en: 'What came in, what was remitted, what it was used for.' },

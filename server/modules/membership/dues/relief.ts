@@ -1,12 +1,12 @@
 /** 党费减免 (procedures/membership/duesRelief.ts): its months are counted when it is asked for, and its approval is written beside the assessments. */
-import type { Consequences } from '#modules/core/cases'
-import { cannot, insert } from '#platform'
+import type { StepHooks } from '#modules/core/cases'
+import { domainError, insert } from '#platform'
 import { membersIn, stateOf } from '#procedures'
 import { addDays, dayOf, monthAfter } from '#rules'
 import { findAccount, holdAccounts, thisMonth } from './accounts.ts'
 import { collects, keepsNone } from './clerks.ts'
 
-export const ofReliefs: Partial<Consequences> = {
+export const ofReliefs: Partial<StepHooks> = {
   isOffered: (_ctx, at) => Promise.resolve(collects(at)),
   // What is offered a month is not compared with the dues: the refusal would tell them to whoever tries.
   async opens(ctx, _services, { organisation }, said) {
@@ -22,7 +22,7 @@ export const ofReliefs: Partial<Consequences> = {
     await holdAccounts(ctx, [memberId])
     const account = await findAccount(ctx, memberId)
     if (account?.isAtHome !== true)
-      throw cannot(
+      throw domainError(
         'NOT_ON_ROSTER',
         '这名党员已经不在这里，请选“不批准”，由本人向现在的支部申请。',
         'The member does not belong here any more. Refuse it; they ask their present branch.',

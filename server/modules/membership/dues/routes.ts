@@ -1,7 +1,7 @@
 import * as contract from '#contract/membership/dues'
 import { findNode } from '#modules/directory/organisations'
 import { handlePaper } from '#modules/portal/papers'
-import { cannot, type Context, DomainError, done, handle, type Handled, type RawBuilder, type Services, sql } from '#platform'
+import { domainError, type Context, DomainError, done, handle, type RouteHandler, type RawBuilder, type Services, sql } from '#platform'
 import { accountsAt, present } from './accounts.ts'
 import { assess } from './assess.ts'
 import { mustKeep, nameClerks, readBook, setBankAccount } from './clerks.ts'
@@ -18,7 +18,7 @@ async function receiptOf(ctx: Context, entryId: string, whose: RawBuilder<unknow
   return () => writeReceipt(entry)
 }
 
-export const routes = (services: Services): Handled[] => [
+export const routes = (services: Services): RouteHandler[] => [
   handle(contract.getMyDues, (ctx) => readOwn(ctx, services)),
   handlePaper(contract.getMyReceipt, (ctx, { params }) => receiptOf(ctx, params.entryId, sql`e.member_id = ${ctx.account.subjectId}`)),
   handle(contract.putMyOrder, async (ctx, { params, body }) => ({ payAt: await order(ctx, services, params.orderId, body) })),
@@ -54,12 +54,12 @@ export const routes = (services: Services): Handled[] => [
   handlePaper(contract.getBankFile, async (ctx, { node, params: { entryId } }) => {
     const own = await mustKeep(ctx, node)
     const entry = await getEntry(ctx, entryId, sql`e.organisation_id = ${node.id} and e.kind = 'REMITTED' and e.reverses is null`)
-    if (entry.reversed) throw cannot('WRONG_STATE', '这一笔已经冲销，不要转账。', 'It was reversed; transfer nothing.')
+    if (entry.reversed) throw domainError('WRONG_STATE', '这一笔已经冲销，不要转账。', 'It was reversed; transfer nothing.')
     const { otherId } = await ctx.get(sql<{ otherId: string | null }>`select other_id from dues.entry where id = ${entryId}`)
     const superior = otherId === null ? undefined : await findNode(ctx, otherId)
     const to = superior === undefined ? null : (await readBook(ctx, superior)).account
     if (to === null)
-      throw cannot(
+      throw domainError(
         'NOTHING_ON_RECORD',
         `${entry.name}还没有登记党费专户，请问他们。`,
         `${entry.name} has not said its account yet; ask them.`,
@@ -77,7 +77,7 @@ export const routes = (services: Services): Handled[] => [
   }),
   handlePaper(contract.getPublicationPaper, async (ctx, { node, params }) => {
     const published = (await listPublications(ctx, [node.id])).find(({ year }) => year === Number(params.year))
-    if (published === undefined) throw cannot('NOTHING_ON_RECORD', '这一年还没有公布。', 'That year is not published yet.')
+    if (published === undefined) throw domainError('NOTHING_ON_RECORD', '这一年还没有公布。', 'That year is not published yet.')
     return () => writePublication(published)
   }),
 ]

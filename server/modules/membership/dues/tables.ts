@@ -1,7 +1,7 @@
 import { entryKinds, uses, ways } from '#contract/membership/dues'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   { table: 'dues.book', placement: 'distributed', by: 'county', open: 'ids of officers; read by members and by those below' },
   { table: 'dues.assessment', placement: 'distributed', by: 'county', sealed: [{ column: 'sealed' }] },
   { table: 'dues.entry', placement: 'distributed', by: 'county', values: { kind: entryKinds, way: ways, use: uses } },

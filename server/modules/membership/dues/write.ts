@@ -2,7 +2,7 @@
 import type { putEntry } from '#contract/membership/dues'
 import type { BodyOf } from '#contract/operation'
 import { findNode } from '#modules/directory/organisations'
-import { cannot, type Context, DomainError, hashOf, inTurn, type Node, sql, tell, wrong } from '#platform'
+import { domainError, type Context, DomainError, hashOf, advisoryLock, type Node, sql, notifyAll, validationError } from '#platform'
 import { inYuan, voluntaryDues } from '#rules'
 import { holdAccounts, takeAccounts, whenAt } from './accounts.ts'
 import { booksBelow, centre, collects, findSuperior, readBook } from './clerks.ts'
@@ -14,10 +14,10 @@ type Asked = BodyOf<typeof putEntry>
 type Of<Kind> = Extract<Asked, { kind: Kind }>
 type Content = Omit<NewEntry, 'id' | 'contentHash'>
 
-const notTheAmount = (zh: string, en: string) => wrong('NOT_THE_AMOUNT', 'body.fen', zh, en)
+const notTheAmount = (zh: string, en: string) => validationError('NOT_THE_AMOUNT', 'body.fen', zh, en)
 
 /** Both sides of a remittance write one after the other. */
-const holdRemittance = (ctx: Context, id: string) => inTurn(ctx, `remittance ${id}`)
+const holdRemittance = (ctx: Context, id: string) => advisoryLock(ctx, `remittance ${id}`)
 
 const otherOf = ({ id, path, name }: Node) => ({ otherId: id, otherPath: path, name })
 
@@ -25,7 +25,7 @@ const otherOf = ({ id, path, name }: Node) => ({ otherId: id, otherPath: path, n
 async function senderOf(ctx: Context, id: string): Promise<Node> {
   const sender = await holdKeeper(ctx, id)
   if (sender !== undefined) return sender
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     '对方已经撤销，账已结清，这一笔不能再改。有出入的请报告上级党委。',
     'The sender was dissolved and its book is settled, so this stays. Report a difference to the superior.',
@@ -56,13 +56,13 @@ async function arrival(ctx: Context, node: Node, { remittanceId, fen, note }: Of
     select organisation_id, account_id from dues.entry where id = ${remittanceId} and kind in ('REMITTED', 'USED') and other_id = ${node.id}`)
   const [sent] = await listRemittances(ctx, sql`e.id = ${remittanceId}`)
   if (sent?.received !== null)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '这一笔已经核对过，或已被对方冲销。请刷新再看。',
       'It was checked already, or reversed by its sender. Look again.',
     )
   if (from.accountId === ctx.account.id)
-    throw cannot('SAME_PERSON', '这一笔是您交出的，须由另一个人核对。', 'You sent it; another person checks that it has arrived.')
+    throw domainError('SAME_PERSON', '这一笔是您交出的，须由另一个人核对。', 'You sent it; another person checks that it has arrived.')
   const [said, by] = [inYuan(sent.fen), inYuan(Math.abs(sent.fen - fen))]
   if (sent.isAllotment && fen > sent.fen)
     throw notTheAmount(
@@ -70,7 +70,7 @@ async function arrival(ctx: Context, node: Node, { remittanceId, fen, note }: Of
       `${sent.from} has allotted only ${said} yuan. Ask them to write the rest.`,
     )
   if (fen !== sent.fen && note === undefined)
-    throw wrong(
+    throw validationError(
       'REASON_NEEDED',
       'body.note',
       `对方${sent.isAllotment ? '下拨' : '上缴'}${said}元，相差${by}元，请写明情况。`,
@@ -92,7 +92,7 @@ async function receiverOf(ctx: Context, node: Node, { use, toId }: Of<'USED'>): 
   if (use !== 'ALLOTMENT' && toId === undefined) return {}
   const to = (await booksBelow(ctx, node)).find(({ id }) => id === toId)
   if (use === 'ALLOTMENT' && to !== undefined) return otherOf(await holdLiving(ctx, to))
-  throw wrong(
+  throw validationError(
     'INVALID',
     'body.toId',
     '下拨的，请选一个向这里上缴党费的党组织。',
@@ -104,7 +104,7 @@ async function fromCentre(ctx: Context, node: Node, asked: Of<'ALLOTTED'>): Prom
   const superior = await findSuperior(ctx, node)
   if (superior === undefined) return { ...asked, name: centre }
   const { name } = superior
-  throw cannot(
+  throw domainError(
     'KIND_NOT_APPLICABLE',
     `请${name}先记下拨，再在这里核对到账。`,
     `${name} writes the allotment first; then check here that it has arrived.`,
@@ -113,7 +113,7 @@ async function fromCentre(ctx: Context, node: Node, asked: Of<'ALLOTTED'>): Prom
 
 async function carried(ctx: Context, node: Node, asked: Of<'CARRIED'>): Promise<Content> {
   if ((await figuresOf(ctx, node.id)).kinds.CARRIED === 0) return asked
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     '建账时的结余只记一次。记错了请先冲销那一笔。',
     'What was held before is written once. If it is wrong, reverse that entry first.',
@@ -137,20 +137,24 @@ async function reversal(ctx: Context, node: Node, { entryId, note }: Of<'REVERSA
   await (typeof links.memberId === 'string' ? holdAccounts(ctx, [links.memberId]) : holdRemittance(ctx, links.aboutId ?? entryId))
   const { kind, fen, central, name, months, way, use, reverses, reversed } = await getEntry(ctx, entryId)
   if (reversed || reverses !== null)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '这一笔已经冲销，或本身就是冲销。要恢复请重新记一笔。',
       'It is reversed already, or is a reversal. Write it anew instead.',
     )
   if (way === 'ONLINE')
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '网上交的钱已经到账，不能冲销；多交的下次自动抵扣。',
       'What was paid online has arrived; too much is set off next time.',
     )
   const [sent] = await listRemittances(ctx, sql`e.id = ${entryId}`)
   if (typeof sent?.received === 'number')
-    throw cannot('WRONG_STATE', `${name}已经核对过这一笔，请他们先冲销。`, `${name} has checked it already; they reverse theirs first.`)
+    throw domainError(
+      'WRONG_STATE',
+      `${name}已经核对过这一笔，请他们先冲销。`,
+      `${name} has checked it already; they reverse theirs first.`,
+    )
   const sender = links.aboutId ? otherOf(await senderOf(ctx, links.otherId ?? '')) : {}
   const back = months.map((part) => ({ ...part, fen: -part.fen }))
   return { ...links, ...sender, kind, fen: -fen, central: -central, name, months: back, way, use, reverses: entryId, note }
@@ -168,7 +172,7 @@ function contentOf(ctx: Context, node: Node, asked: Asked): Content | Promise<Co
 /** The same again changes nothing. @throws DomainError NOT_FOUND, NOT_ON_ROSTER, NOT_THE_AMOUNT, REASON_NEEDED, WRONG_STATE, SAME_PERSON, ID_TAKEN */
 export async function write(ctx: Context, node: Node, id: string, asked: Asked): Promise<Entry> {
   await holdLiving(ctx, node)
-  await inTurn(ctx, `book of ${node.id}`)
+  await advisoryLock(ctx, `book of ${node.id}`)
   const contentHash = hashOf([node.id, asked])
   const before = await ctx.find(sql<{ contentHash: Buffer }>`select content_hash from dues.entry where id = ${id}`)
   if (before?.contentHash.equals(contentHash) === false) throw new DomainError('ID_TAKEN')
@@ -185,7 +189,7 @@ async function tellSender(ctx: Context, { name }: Node, { id, kind, otherId, rev
   if (sender === undefined) return
   const [zh, en] = kind === 'ALLOTTED' ? ['下拨', 'allotted'] : ['上缴', 'remitted']
   const isPlain = note === '' && typeof reverses !== 'string'
-  await tell(ctx, (await readBook(ctx, sender)).clerks, {
+  await notifyAll(ctx, (await readBook(ctx, sender)).clerks, {
     kind: 'dues.received',
     title: isPlain
       ? { zh: `${zh}的党费${name}收到了`, en: `${name} has received the dues you ${en}` }

@@ -1,6 +1,6 @@
 /** What lies on the table of the meeting: ballots, and the counting sheet, empty or filled in. A ballot bears no number and no mark. */
 import { electedOffices } from '#contract/membership/elections'
-import { type Cell, centred, dayInWords, note, type Sheet, small } from '#modules/portal/papers'
+import { type Cell, centred, formatDay, note, type PdfDocument, small } from '#modules/portal/papers'
 import { judgeCount, type Round, toWin } from '#rules'
 import { namesIn, requestOf, saidAll, type sheetsIn, type Story, whenOf } from './history.ts'
 
@@ -9,7 +9,7 @@ export const officeOf = ({ office, why }: Round): string =>
 const head = (...words: string[]): Cell[] => words.map((text) => centred(text, true))
 const blank = (n: number): Cell[] => Array.from({ length: n }, () => centred(''))
 
-export function writeBallot(sheet: Sheet, story: Story, round: Round): void {
+export function writeBallot(sheet: PdfDocument, story: Story, round: Round): void {
   const { office, seats, candidates, why } = round
   const names = namesIn(story)
   sheet.title(requestOf(story).whose, `${officeOf(round)}选票`)
@@ -38,7 +38,7 @@ export function writeBallot(sheet: Sheet, story: Story, round: Round): void {
 const signing = ['监票人签名', '计票人签名']
 
 /** For the tellers to fill in by hand. Where the meeting has been counted, it says what it takes to win. */
-export function writeEmptySheet(sheet: Sheet, story: Story, round: Round): void {
+export function writeEmptySheet(sheet: PdfDocument, story: Story, round: Round): void {
   const names = namesIn(story)
   sheet.title(requestOf(story).whose, `${officeOf(round)}计票单`)
   sheet.table([1, 1, 1, 1, 1], [blank(5)], { head: head('应到会', '实到会', '发出选票', '收回选票', '无效票'), height: 32 })
@@ -56,7 +56,7 @@ export function writeEmptySheet(sheet: Sheet, story: Story, round: Round): void 
 }
 
 export function writeCount(
-  sheet: Sheet,
+  sheet: PdfDocument,
   story: Story,
   { tally, noted: { round, sitting }, met, struck }: ReturnType<typeof sheetsIn>[number],
 ): void {
@@ -64,7 +64,7 @@ export function writeCount(
   const { lines, sums } = judgeCount(round, sitting, tally, whenOf(story))
   const called = (ids: readonly string[]) => ids.map((id) => names[id]).join('、')
   sheet.title(requestOf(story).whose, `${officeOf(round)}计票结果${struck ? '（已作废）' : ''}`)
-  sheet.centred(`${dayInWords(sitting.on)}　${sitting.body === 'MEETING' ? '党员大会' : '委员会全体会议'}　无记名投票`, small)
+  sheet.centred(`${formatDay(sitting.on)}　${sitting.body === 'MEETING' ? '党员大会' : '委员会全体会议'}　无记名投票`, small)
   sheet.gap(8)
   const heads = [sitting.eligible, sitting.present, tally.handedOut, tally.returned, tally.invalid]
   sheet.table([1, 1, 1, 1, 1], [heads.map((n) => centred(`${n}`))], { head: head('应到会', '实到会', '发出选票', '收回选票', '无效票') })

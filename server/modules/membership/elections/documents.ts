@@ -1,9 +1,9 @@
 /** The papers that an election has so far. */
-import type { Whole } from '#modules/core/cases'
+import type { CaseDetail } from '#modules/core/cases'
 import { electedOffices } from '#contract/membership/elections'
 import { findNode } from '#modules/directory/organisations'
-import { body, dayInWords, fileName, finished, fonts, note, Sheet, small } from '#modules/portal/papers'
-import { type Context, DomainError, type Sentence } from '#platform'
+import { body, formatDay, fileName, finished, fonts, note, PdfDocument, small } from '#modules/portal/papers'
+import { type Context, DomainError, type LocalizedText } from '#platform'
 import { stateOf } from '#procedures'
 import { type Round, roundsAhead } from '#rules'
 import { officeOf, writeBallot, writeCount, writeEmptySheet } from './ballots.ts'
@@ -15,18 +15,18 @@ import { newTermOf } from './seat.ts'
 interface Paper {
   /** The id of the entry that gave it, or `method.<id>`, `ballot.MEMBER`, `sheet.MEMBER`. */
   paper: string
-  words: Sentence
+  words: LocalizedText
   /** Reads what else it says. @returns what writes it */
-  read(ctx: Context): Promise<(sheet: Sheet) => void> | ((sheet: Sheet) => void)
+  read(ctx: Context): Promise<(sheet: PdfDocument) => void> | ((sheet: PdfDocument) => void)
 }
 
-const named = (round: Round, zh: string, en: string): Sentence => ({
+const named = (round: Round, zh: string, en: string): LocalizedText => ({
   zh: `${officeOf(round)}${zh}`,
   en: `${en}: ${electedOffices.words[round.office].en}`,
 })
 
 /** Ballots are printed only of candidates who are approved. */
-function ahead(whole: Whole): Paper[] {
+function ahead(whole: CaseDetail): Paper[] {
   const course = courseIn(whole)
   if (course.round === null || !['MEETING', 'SESSION', 'VOTING'].includes(stateOf(whole.life))) return []
   return [course.round, ...roundsAhead(course).slice(1)].flatMap((round): Paper[] => [
@@ -39,7 +39,7 @@ function ahead(whole: Whole): Paper[] {
   ])
 }
 
-function letterOf(whole: Whole, { id, step, on, nodeId, answers }: Whole['rows'][number]): Paper[] {
+function letterOf(whole: CaseDetail, { id, step, on, nodeId, answers }: CaseDetail['rows'][number]): Paper[] {
   const letter = letters[kindOfStep(step)]
   if (letter === undefined) return []
   const { zh, en, write, isReply } = letter
@@ -49,15 +49,12 @@ function letterOf(whole: Whole, { id, step, on, nodeId, answers }: Whole['rows']
     // It may have been decided further up than it was sent.
     const decided = whole.rows.slice(then.rows.length - 1).find(({ side }) => side === 'superior')?.nodeId
     const superior = (await findNode(ctx, (isReply ? nodeId : decided) ?? whole.offices.get('superior')?.id ?? id))?.name ?? ''
-    return (sheet: Sheet) => {
+    return (sheet: PdfDocument) => {
       sheet.title(isReply ? superior : whose, title)
       if (typeof answers['documentNo'] === 'string') sheet.centred(answers['documentNo'], small)
       sheet.paragraph(`${isReply ? whose : superior}：`, body, 0)
       paragraphs.forEach((text, n) => sheet.paragraph(text, body, undefined, n === paragraphs.length - 1 ? body.lead * 2 : 0))
-      sheet.closing(
-        isReply ? superior : whose,
-        `（盖章）${dayInWords((step === 'consent' && saidLast(then, 'consent')?.consent.on) || on)}`,
-      )
+      sheet.closing(isReply ? superior : whose, `（盖章）${formatDay((step === 'consent' && saidLast(then, 'consent')?.consent.on) || on)}`)
       if (sums.length > 0) sheet.gap(16)
       for (const sum of sums) sheet.paragraph(`注：${sum}`, note, 0)
     }
@@ -65,7 +62,7 @@ function letterOf(whole: Whole, { id, step, on, nodeId, answers }: Whole['rows']
   return [{ paper: id, words: { zh, en }, read }, ...(step === 'consent' ? [methodAfter(upTo(whole, id), id)] : [])]
 }
 
-const methodAfter = (then: Whole, entryId: string): Paper => ({
+const methodAfter = (then: CaseDetail, entryId: string): Paper => ({
   paper: `method.${entryId}`,
   words: { zh: '选举办法', en: 'Method of the election' },
   read: () => (sheet) => {
@@ -77,7 +74,7 @@ const methodAfter = (then: Whole, entryId: string): Paper => ({
 })
 
 /** What is to be printed now, then the file, the newest first. */
-export function papersOf(whole: Whole): Paper[] {
+export function papersOf(whole: CaseDetail): Paper[] {
   const sheets = sheetsIn(whole)
   const filed = whole.rows.flatMap((row): Paper[] => {
     const counted = sheets.find(({ entryId }) => entryId === row.id)
@@ -95,12 +92,12 @@ export function papersOf(whole: Whole): Paper[] {
 }
 
 /** @returns what writes it, outside the transaction @throws DomainError NOT_FOUND */
-export async function paperOf(ctx: Context, whole: Whole, which: string): Promise<() => Promise<{ content: Buffer; name: string }>> {
+export async function paperOf(ctx: Context, whole: CaseDetail, which: string): Promise<() => Promise<{ content: Buffer; name: string }>> {
   const found = which === '' ? papersOf(whole)[0] : papersOf(whole).find(({ paper }) => paper === which)
   if (found === undefined) throw new DomainError('NOT_FOUND')
   const [write, title, { whose }] = [await found.read(ctx), found.words.zh, requestOf(whole)]
   return async () => {
-    const sheet = new Sheet(await fonts(), { title, foot: `${whose}　${title}`, at: ctx.now })
+    const sheet = new PdfDocument(await fonts(), { title, foot: `${whose}　${title}`, at: ctx.now })
     write(sheet)
     return { content: await finished(sheet), name: fileName([whose, title], 'pdf') }
   }

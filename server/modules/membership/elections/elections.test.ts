@@ -16,12 +16,12 @@ import { getOrganisation, putChange } from '#contract/directory/organisations'
 import { getPaper } from '#contract/portal/papers'
 import { putRecord } from '#contract/party-life/record'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Planted } from '#test-app'
+import { type TestApp, createTestApp, type TestOrganisation } from '#test-app'
 import { changeStanding } from '#modules/directory/members'
 import { setClock, sql } from '#platform'
 import { addDays, addMonths, addYears, dated, dayOf, inChinese } from '#rules'
 import { election as vectors } from '#rules/vectors'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import {
   act,
   type Acting,
@@ -40,34 +40,39 @@ import {
 } from '../../../test/election.ts'
 import { earlierToday } from '../../../test/gathering.ts'
 import { memberBody } from '../../../test/membership.ts'
-import { doAdded } from '../../../test/passTime.ts'
+import { runQueuedJobs } from '../../../test/passTime.ts'
 import { readPdf } from '../../../test/pdf.ts'
 import { smallTree } from '../../../test/tree.ts'
 
 const today = dayOf(new Date())
-const below = (name: string, kind: Planted['kind'] = 'BRANCH'): Planted => ({ name, kind, above: '甲镇党委', county: '532530' })
+const below = (name: string, kind: TestOrganisation['kind'] = 'BRANCH'): TestOrganisation => ({
+  name,
+  kind,
+  above: '甲镇党委',
+  county: '532530',
+})
 const sized = [3, 5, 11, 24, 40]
-let place: OpenTestHouse
+let testApp: TestApp
 let town: Acting
 const branches = new Map<number, { branch: Acting; ids: string[] }>()
 const of = (size: number) => branches.get(size) ?? expect.unreachable()
 
 const actingAt = async (
-  ...[role, name, more]: [Parameters<OpenTestHouse['signIn']>[0], string, { name: string; memberId?: string; phone?: string }]
+  ...[role, name, more]: [Parameters<TestApp['signIn']>[0], string, { name: string; memberId?: string; phone?: string }]
 ): Promise<Acting> => ({
-  person: await place.signIn(role, name, more),
-  at: place.node(name),
+  person: await testApp.signIn(role, name, more),
+  at: testApp.node(name),
 })
 
 async function register(at: string, people: readonly Parameters<typeof memberBody>[0][]): Promise<string[]> {
   const ids = people.map(() => randomUUID())
   for (const [n, memberId] of ids.entries())
-    await town.person.call(putMember, { params: { organisationId: place.node(at).id, memberId }, body: memberBody(people[n]) })
+    await town.person.call(putMember, { params: { organisationId: testApp.node(at).id, memberId }, body: memberBody(people[n]) })
   return ids
 }
 
 const decide = (at: string, change: object) => ({
-  params: { organisationId: place.node(at).id, changeId: randomUUID() },
+  params: { organisationId: testApp.node(at).id, changeId: randomUUID() },
   body: { documentNo: randomUUID(), decidedOn: dayOf(new Date()), effectiveOn: dayOf(new Date()), change: change as never },
 })
 
@@ -93,14 +98,14 @@ const waiting = async ({ person }: Acting) =>
   (await person.call(listMyTasks)).items.flatMap(({ title }) => (title.zh.startsWith('换届') ? [title.zh] : []))
 const postsAt = async ({ at }: Acting) =>
   (
-    await place.inside((ctx) =>
+    await testApp.inside((ctx) =>
       ctx.query(sql<{ held: string }>`
         select a.name || ' ' || p.role as held from platform.post p join platform.account a on a.id = p.account_id
         where p.node_id = ${at.id} and p.role <> 'MEMBER' and coalesce(p.until_day, 'infinity') >= platform.today() order by p.role`),
     )
   ).map(({ held }) => held)
 const dies = (memberId: string) =>
-  place.inside((ctx) => changeStanding(ctx, place.house.services, '532530', memberId, { kind: 'DIED', on: today, paper: '死亡证明' }))
+  testApp.inside((ctx) => changeStanding(ctx, testApp.app.services, '532530', memberId, { kind: 'DIED', on: today, paper: '死亡证明' }))
 
 async function begin(branch: Acting, seats: number, more = {}): Promise<Electing> {
   const election = await askForElection(branch, town, { seats, ...more })
@@ -115,7 +120,7 @@ beforeAll(async () => {
     { ...below('园区党工委', 'WORK_COMMITTEE'), above: '甲县委' },
     { ...below('局党组', 'PARTY_GROUP'), above: '甲县委' },
   ]
-  place = await openTestHouse([...smallTree, ...sized.map((size) => below(`${size}人党支部`)), ...others])
+  testApp = await createTestApp([...smallTree, ...sized.map((size) => below(`${size}人党支部`)), ...others])
   town = await actingAt('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
   const names = [...new Set(vectors.orders.flat())]
   for (const size of sized) {
@@ -128,7 +133,7 @@ beforeAll(async () => {
     branches.set(size, { branch: await actingAt('RECORDER', `${size}人党支部`, { name: '白记录' }), ids })
   }
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 test('a village elects: from the request to the minute in which the posts change hands', async () => {
   const names = ['李阿普', '白云芬', '盘文亮', '王伟', '王伟', '邓小梅', '马永福', '罗志明', '普阿诺', '陈金梅', '杨春兰']
@@ -473,9 +478,9 @@ describe('bad luck', () => {
     const election = await begin(branch, 0)
     await nominate(election, slate([], ids.slice(0, 1)))
     const merging = decide('5人党支部', { kind: 'MERGE', into: of(11).branch.at.id })
-    await agreed(await place.signIn('ORG_DEPARTMENT', '甲县委', { name: '何部长' }), () => town.person.call(putChange, merging))
-    await place.catchUp()
-    await doAdded(place.house, 'elections.endLapsed')
+    await withApproval(await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '何部长' }), () => town.person.call(putChange, merging))
+    await testApp.catchUp()
+    await runQueuedJobs(testApp.app, 'elections.endLapsed')
     expect(await town.person.call(getCase, { params: { organisationId: town.at.id, caseId: election.caseId } })).toMatchObject({
       state: 'LAPSED',
     })
@@ -488,10 +493,10 @@ describe('bad luck', () => {
   })
 
   test('who is appointed, and a villagers’ committee, hold no election here', async () => {
-    const county = await place.signIn('ORG_DEPARTMENT', '甲县委', { name: '何部长' })
+    const county = await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '何部长' })
     const asked = { what: 'TERM', meetOn: today, seats: 3, deputy: false }
     for (const name of ['指挥部临时党支部', '园区党工委', '局党组']) {
-      const there = { person: county, at: place.node(name) }
+      const there = { person: county, at: testApp.node(name) }
       const params = { organisationId: there.at.id }
       expect(JSON.stringify(await county.refusal(openCase, requesting(there, asked)))).toContain('负责人由上级指定')
       expect((await county.call(getElectionOutlook, { params })).refusal?.zh).toContain('不换届')
@@ -518,7 +523,7 @@ test('no post goes to a number that one person alone has chosen', async () => {
     })
   // Before anything is asked for, the secretary lets himself in as the one, and whoever replies prepares to be the other.
   await renumber(branch, 0, outgoing, 1)
-  const intruder = await place.signIn('MEMBER', at, { name: '岩当选', memberId: winner, phone: outgoing })
+  const intruder = await testApp.signIn('MEMBER', at, { name: '岩当选', memberId: winner, phone: outgoing })
   await renumber(town, 1, ofTown, 1)
   const election = await begin(branch, 3)
   await nominate(election, slate(ids.slice(0, 4), [winner]))
@@ -529,7 +534,7 @@ test('no post goes to a number that one person alone has chosen', async () => {
   await act(election, 'report', { duties: [{ memberId: recorder, role: '组织委员' }] })
   expect(JSON.stringify((await viewOf(election)).advice), 'of any seat').toContain('岩组织登录用的手机号198****0074')
   expect(await refused(election, 'reply', { secretaryPhone })).toContain('body.answers.secretaryPhone')
-  await agreed(town.person, () => renumber(branch, 0, secretaryPhone, 2))
+  await withApproval(town.person, () => renumber(branch, 0, secretaryPhone, 2))
   expect((await intruder.ask(listMyTasks)).status, 'he does not stay signed in').toBe(401)
   expect(await refused(election, 'reply', { secretaryPhone, recorderPhone: ofTown })).toContain('您本人改的')
   await act(election, 'reply', { secretaryPhone })

@@ -1,9 +1,9 @@
 /** An election as its entries tell it. What the roster said at a step is `noted` with that step, so that its papers never change. */
 import type { z } from 'zod'
-import type { EntryRow, Whole } from '#modules/core/cases'
+import type { EntryRow, CaseDetail } from '#modules/core/cases'
 import type { Consent, Duties, ElectionOutlook, HeadCount, Leaving, Nomination, Tally } from '#contract/membership/elections'
-import type { Sentence } from '#platform'
-import { type Course, courseOf, type Happening, type Plan, type Round, type Sitting, type When } from '#rules'
+import type { LocalizedText } from '#platform'
+import { type Course, courseOf, type Happening, type Plan, type Round, type Sitting, type RuleContext } from '#rules'
 
 export type Outlook = z.output<typeof ElectionOutlook>
 export type Names = Record<string, string>
@@ -24,19 +24,19 @@ export interface Said {
   consent: { consent: z.output<typeof Consent> }
   meet: {
     sitting: z.output<typeof HeadCount>
-    noted: { sitting: Sitting; sums: Sentence[]; gatheringId: string | null; names: Names }
+    noted: { sitting: Sitting; sums: LocalizedText[]; gatheringId: string | null; names: Names }
   }
   count: {
     tally: z.output<typeof Tally>
     noted: { round: Round; sitting: Sitting; elected: string[]; tied: string[]; isVoid: boolean; byCandidate: boolean; names: Names }
   }
-  reduce: { noted: { sentence: Sentence } }
+  reduce: { noted: { sentence: LocalizedText } }
   decline: { leaving: z.output<typeof Leaving> }
   report: { duties?: z.output<typeof Duties> }
 }
 
 type Row = Pick<EntryRow, 'id' | 'step' | 'on' | 'answers'>
-export type Story = Pick<Whole, 'county' | 'openedOn'> & { rows: readonly Row[] }
+export type Story = Pick<CaseDetail, 'county' | 'openedOn'> & { rows: readonly Row[] }
 
 const alike: Readonly<Record<string, string>> = { renominate: 'nominate', meetAgain: 'meet' }
 export const kindOfStep = (step: string): string => alike[step] ?? step
@@ -55,7 +55,7 @@ export const upTo = <S extends Story>(story: S, entryId: string): S => ({
 })
 
 /** An election keeps the rules of the day on which it was asked for. */
-export const whenOf = ({ county, openedOn }: Story): When => ({ on: openedOn, at: county })
+export const whenOf = ({ county, openedOn }: Story): RuleContext => ({ on: openedOn, at: county })
 
 export const namesIn = ({ rows }: Story): Names =>
   Object.assign({}, ...rows.map(({ answers }) => (answers['noted'] as { names?: Names } | undefined)?.names)) as Names

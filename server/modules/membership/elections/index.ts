@@ -1,5 +1,5 @@
 /** Elections 换届选举: the consequences of procedures/membership/election.ts, and its papers (domain.md §1.2). */
-import { consequences } from '#modules/core/cases'
+import { stepHooks } from '#modules/core/cases'
 import { getElection, getElectionOutlook, getElectionPaper } from '#contract/membership/elections'
 import { handlePaper } from '#modules/portal/papers'
 import { handle, type Module } from '#platform'
@@ -21,7 +21,7 @@ export const elections: Module = {
       paperOf(ctx, await readElection(ctx, services, node, params.caseId), query.paper),
     ),
   ],
-  provides: () => void consequences.set('election', ofElections),
+  provides: () => void stepHooks.set('election', ofElections),
   projections: [followEnds],
   jobs: (services) => [endLapsed(services)],
 }

@@ -1,7 +1,7 @@
 /** 请示, 报告 and 批复, each as things stood when its step was taken. */
 import { dropOutReasons, electedOffices, exclusionReasons } from '#contract/membership/elections'
 import type { TermHeld } from '#modules/directory/organisations'
-import { dayInWords } from '#modules/portal/papers'
+import { formatDay } from '#modules/portal/papers'
 import { byStrokes, citationOf, electionTiming, inChinese, judgeCount, leastCandidates, remindOn, roundsAhead, rule } from '#rules'
 import { officeOf } from './ballots.ts'
 import { courseIn, namesIn, requestOf, saidAll, saidLast, sheetsIn, type Story, whenOf } from './history.ts'
@@ -24,13 +24,13 @@ const stopped = (text: string) => `${text.trim().replace(/[。.]$/, '')}。`
 
 function planOf(story: Story): string {
   const { meetOn = '', until = '', what, noted } = requestOf(story)
-  if (what === 'EXTENSION') return `本届任期延至${dayInWords(until)}，届时换届`
+  if (what === 'EXTENSION') return `本届任期延至${formatDay(until)}，届时换届`
   const { members, secretary, deputy, staying } = noted.plan
   const leaders = [...(secretary ? ['书记1名'] : []), ...(deputy ? ['副书记1名'] : [])].join('、')
   const isEarly =
     what === 'TERM' && noted.term !== null && !noted.isFree && electionTiming(noted.term, meetOn, whenOf(story)).is === 'EARLY'
   const elect = what === 'TERM' ? '选举' : '补选'
-  const on = `${isEarly ? '提前换届，' : ''}于${dayInWords(meetOn)}`
+  const on = `${isEarly ? '提前换届，' : ''}于${formatDay(meetOn)}`
   if (members === 0) return `${on}召开${staying.length === 0 ? '党员大会' : '委员会全体会议'}，以无记名投票方式${elect}${leaders}`
   const candidates = leastCandidates(members, whenOf(story)).need
   return `${on}召开党员大会，以无记名投票方式差额${elect}委员${members}名（候选人不少于${candidates}名）${leaders === '' ? '' : `，再由委员会全体会议选举${leaders}`}`
@@ -41,7 +41,7 @@ const request: Write = (story) => {
   const term =
     noted.term === null
       ? ''
-      : `本届（第${inChinese(noted.term.seq)}届）任期至${dayInWords(noted.term.extendedTo ?? noted.term.nominalEndOn)}，`
+      : `本届（第${inChinese(noted.term.seq)}届）任期至${formatDay(noted.term.extendedTo ?? noted.term.nominalEndOn)}，`
   const paragraphs = [
     `${whose}${term}有选举权的党员共${noted.full}名。${reason === undefined ? '' : stopped(reason)}`,
     `根据${citationOf('ELEC-QUORUM')}，拟${planOf(story).replace(/^本届/, '将本届')}。`,
@@ -126,7 +126,7 @@ const report: Write = (story) => {
       .map(({ memberId, agree, result }) => `${names[memberId]}${agree}票${result === 'ELECTED' ? '（当选）' : ''}`)
       .join('、')
     const before = sheets.slice(0, n).findLast((one) => !one.struck)?.noted.sitting
-    const met = `${dayInWords(sitting.on)}召开${sitting.body === 'MEETING' ? '党员大会' : '委员会全体会议'}，应到会有选举权的${sitting.eligible}名，实到${sitting.present}名。`
+    const met = `${formatDay(sitting.on)}召开${sitting.body === 'MEETING' ? '党员大会' : '委员会全体会议'}，应到会有选举权的${sitting.eligible}名，实到${sitting.present}名。`
     const isNew = JSON.stringify(before) !== JSON.stringify(sitting)
     return [
       `${isNew ? met : ''}${round.why === 'FIRST' ? '选举' : ''}${officeOf(round)}：发出选票${tally.handedOut}张，收回${tally.returned}张，${isVoid ? '投票无效，重新投票' : `无效票${tally.invalid}张。得赞成票：${votes}`}。`,
@@ -159,7 +159,7 @@ const reply: Write = (story, { seq, startOn, nominalEndOn, seats }) => {
     ...(leads.length === 0 ? [] : [`同意${leads.join('，')}。`]),
     ...(members.length === 0 ? [] : [`${members.join('、')}同志当选委员，予以备案。`]),
     requestOf(story).what === 'TERM'
-      ? `第${inChinese(seq)}届任期自${dayInWords(startOn)}至${dayInWords(nominalEndOn)}。`
+      ? `第${inChinese(seq)}届任期自${formatDay(startOn)}至${formatDay(nominalEndOn)}。`
       : '任期至本届届满。',
     '此复。',
   ]

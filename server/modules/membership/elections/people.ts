@@ -1,15 +1,15 @@
 /** Who can vote and be elected on a day, who casts the next ballot, and who has come. Nothing of it is asked: it is the roster and the roll of that day. */
 import type { z } from 'zod'
-import type { Whole } from '#modules/core/cases'
+import type { CaseDetail } from '#modules/core/cases'
 import type { Election } from '#contract/membership/elections'
 import { inTheRoom } from '#modules/party-life/meetings'
 import { apart, rosterOf } from '#modules/directory/members'
 import { findNode } from '#modules/directory/organisations'
-import { type Context, DomainError, type Node, type Sentence, sql } from '#platform'
+import { type Context, DomainError, type Node, type LocalizedText, sql } from '#platform'
 import { byStrokes, type Course, dayOf, electionQuorum } from '#rules'
 import { type Names, namesIn, requestOf, sheetsIn, whenOf } from './history.ts'
 
-export async function organisationOf(ctx: Context, { organisationId }: Whole): Promise<Node> {
+export async function organisationOf(ctx: Context, { organisationId }: CaseDetail): Promise<Node> {
   const node = await findNode(ctx, organisationId ?? '')
   if (node === undefined) throw new DomainError('NOT_FOUND')
   return node
@@ -49,17 +49,17 @@ export async function dayIn(
 }
 
 /** The day for which candidates are named. */
-export const plannedDay = (ctx: Context, whole: Whole): string => [dayOf(ctx.now), requestOf(whole).meetOn ?? ''].toSorted()[1] ?? ''
+export const plannedDay = (ctx: Context, whole: CaseDetail): string => [dayOf(ctx.now), requestOf(whole).meetOn ?? ''].toSorted()[1] ?? ''
 
 /** Those of these people who cannot be elected on that day, each in a sentence. */
 export async function goneOf(
   ctx: Context,
   node: Node,
-  whole: Whole,
+  whole: CaseDetail,
   ids: readonly string[],
   day: string,
-  remedy: Sentence,
-): Promise<Sentence[]> {
+  remedy: LocalizedText,
+): Promise<LocalizedText[]> {
   const { ids: electable } = await electableOn(ctx, node, day)
   const names = namesIn(whole)
   return [...new Set(ids)]
@@ -70,19 +70,19 @@ export async function goneOf(
     }))
 }
 
-export const dropOut: Sentence = {
+export const dropOut: LocalizedText = {
   zh: '请党组织按“有人退出”记下，再补足人选。',
   en: 'the organisation notes it under “Somebody drops out” and fills the place.',
 }
 
 /** A roll that was corrected after the count may show that too few had come. */
-export async function shortRolls(ctx: Context, node: Node, whole: Whole): Promise<Sentence[]> {
+export async function shortRolls(ctx: Context, node: Node, whole: CaseDetail): Promise<LocalizedText[]> {
   const meetings = new Map(
     sheetsIn(whole).flatMap(({ struck, met: { noted } }) =>
       struck || noted.gatheringId === null ? [] : [[noted.gatheringId, noted.sitting] as const],
     ),
   )
-  const short: Sentence[] = []
+  const short: LocalizedText[] = []
   for (const [id, { on, eligible }] of meetings) {
     const [{ ids }, room] = [await electableOn(ctx, node, on), await inTheRoom(ctx, node, { id })]
     const present = ids.filter((one) => room?.present.includes(one)).length

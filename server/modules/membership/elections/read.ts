@@ -1,9 +1,9 @@
 /** An election as its pages read it. */
 import type { z } from 'zod'
-import { readAt, type Whole } from '#modules/core/cases'
+import { readAt, type CaseDetail } from '#modules/core/cases'
 import type { Election } from '#contract/membership/elections'
 import { inTheRoom } from '#modules/party-life/meetings'
-import { cannot, type Context, DomainError, type Node, type Sentence, type Services } from '#platform'
+import { domainError, type Context, DomainError, type Node, type LocalizedText, type Services } from '#platform'
 import { stateOf } from '#procedures'
 import { type Course, dayOf } from '#rules'
 import { courseIn, namesIn, requestOf, saidAll, saidLast, sheetsIn, whenOf } from './history.ts'
@@ -14,16 +14,16 @@ import { toAskFor, toBewareOf } from './seat.ts'
 import { obstaclesOf } from './steps.ts'
 
 /** For those who may read its case. @throws DomainError NOT_FOUND, WRONG_STATE, ENDED */
-export async function readElection(ctx: Context, services: Services, at: Node, caseId: string): Promise<Whole> {
+export async function readElection(ctx: Context, services: Services, at: Node, caseId: string): Promise<CaseDetail> {
   const { whole } = await readAt(ctx, services, at, caseId)
-  if (whole.procedure !== 'election') throw cannot('WRONG_STATE', '这个办件不是换届选举。', 'This case is no election.')
+  if (whole.procedure !== 'election') throw domainError('WRONG_STATE', '这个办件不是换届选举。', 'This case is no election.')
   if (whole.key === undefined) throw new DomainError('ENDED')
   ctx.audit({ operation: 'cases.getCase', county: whole.county, subjectId: whole.id, rows: 1 })
   return whole
 }
 
 /** The day of the meeting that is sitting, or that most likely comes next. */
-async function usualDay(ctx: Context, node: Node, whole: Whole, { next, sitting }: Course): Promise<string> {
+async function usualDay(ctx: Context, node: Node, whole: CaseDetail, { next, sitting }: Course): Promise<string> {
   const [today, planned] = [dayOf(ctx.now), requestOf(whole).meetOn ?? '']
   const before = saidLast(whole, 'meet')?.sitting.on
   if (next === 'VOTE' || next === 'SESSION') return sitting?.on ?? before ?? today
@@ -32,16 +32,16 @@ async function usualDay(ctx: Context, node: Node, whole: Whole, { next, sitting 
   return hasPassed && (await inTheRoom(ctx, node, { day: today })) === undefined ? planned : today
 }
 
-const byCandidate: Sentence = {
+const byCandidate: LocalizedText = {
   zh: '录入的人本人是被选举人，请对照监票人签字的计票单。',
   en: 'Whoever entered it stood on this ballot: compare it with the signed sheet.',
 }
-const byHand: Sentence = {
+const byHand: LocalizedText = {
   zh: '到会名单是手填的，平台上没有这天的党员大会。',
   en: 'Who came was entered by hand; the platform has no meeting of that day.',
 }
 
-export async function presentElection(ctx: Context, whole: Whole, on: string | undefined): Promise<z.output<typeof Election>> {
+export async function presentElection(ctx: Context, whole: CaseDetail, on: string | undefined): Promise<z.output<typeof Election>> {
   const [node, course] = [await organisationOf(ctx, whole), courseIn(whole)]
   const { plan, slate, elected, open, committee, round, sitting } = course
   const asked = on ?? (await usualDay(ctx, node, whole, course))

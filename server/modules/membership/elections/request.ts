@@ -1,12 +1,12 @@
 /** 请示: who may ask for an election, and for which. */
 import { findTerm, whyNoElection } from '#modules/directory/organisations'
-import { cannot, type Context, inTurn, type Node, type Sentence, sql, wrong } from '#platform'
-import { committeeAdvice, dayOf, electionTiming, extensionOf, leastCandidates, type Plan, type When } from '#rules'
+import { domainError, type Context, advisoryLock, type Node, type LocalizedText, sql, validationError } from '#platform'
+import { committeeAdvice, dayOf, electionTiming, extensionOf, leastCandidates, type Plan, type RuleContext } from '#rules'
 import type { Outlook, Request, Said } from './history.ts'
 import { electableOn } from './people.ts'
 
-const say = (zh: string, en: string): Sentence => ({ zh, en })
-const at = (key: string, { zh, en }: Sentence) => wrong('INVALID', `body.answers.${key}`, zh, en)
+const say = (zh: string, en: string): LocalizedText => ({ zh, en })
+const at = (key: string, { zh, en }: LocalizedText) => validationError('INVALID', `body.answers.${key}`, zh, en)
 
 /** Seats that make a committee. */
 const isOfCommittee = ({ role }: { role: string }) => role !== '书记' && role !== '副书记'
@@ -42,13 +42,17 @@ export async function outlookOf(ctx: Context, node: Node): Promise<Outlook> {
 
 /** What the first entry keeps beside the answers. @throws DomainError WRONG_STATE, INVALID with the question */
 export async function noteRequest(ctx: Context, node: Node, request: Request): Promise<Said['open']['noted']> {
-  await inTurn(ctx, `election ${node.id}`)
+  await advisoryLock(ctx, `election ${node.id}`)
   const outlook = await outlookOf(ctx, node)
   const { refusal, runningId, term, full, isFree, isBranch, led } = outlook
   const when = { on: dayOf(ctx.now), at: node.county }
-  if (refusal !== null) throw cannot('WRONG_STATE', refusal.zh, refusal.en)
+  if (refusal !== null) throw domainError('WRONG_STATE', refusal.zh, refusal.en)
   if (runningId !== null)
-    throw cannot('WRONG_STATE', '已经有一件换届选举在办，请先把它办完或撤回。', 'An election is under way; finish or withdraw it first.')
+    throw domainError(
+      'WRONG_STATE',
+      '已经有一件换届选举在办，请先把它办完或撤回。',
+      'An election is under way; finish or withdraw it first.',
+    )
   if (request.what !== 'TERM' && term === null)
     throw at('what', say('还没有登记过班子，请办换届。', 'No term is on record; elect for a new term.'))
   const seats = request.what === 'BY_ELECTION' ? ((await findTerm(ctx, node.id, when.on))?.seats ?? []) : []
@@ -66,13 +70,18 @@ export async function noteRequest(ctx: Context, node: Node, request: Request): P
 
 const giveReason = say('提前或延期换届，请写明原因。', 'Give the reason for an early election or an extension.')
 
-function refuseExtension({ term }: Outlook, { until = '', reason }: Request, when: When): void {
+function refuseExtension({ term }: Outlook, { until = '', reason }: Request, when: RuleContext): void {
   const extension = term && extensionOf(term, until, when)
   if (extension?.met === false) throw at('until', extension.sentence)
   if (reason === undefined) throw at('reason', giveReason)
 }
 
-function refusePlan({ term, full, isFree, isBranch, led }: Outlook, { what, meetOn = '', reason }: Request, plan: Plan, when: When): void {
+function refusePlan(
+  { term, full, isFree, isBranch, led }: Outlook,
+  { what, meetOn = '', reason }: Request,
+  plan: Plan,
+  when: RuleContext,
+): void {
   const timing = what === 'TERM' && term !== null && !isFree ? electionTiming(term, meetOn, when) : undefined
   if (timing?.is === 'TOO_EARLY') throw at('meetOn', timing.sentence)
   if (timing?.is === 'EARLY' && reason === undefined) throw at('reason', giveReason)
@@ -105,8 +114,8 @@ function refusePlan({ term, full, isFree, isBranch, led }: Outlook, { what, meet
 /** What the rules say of a request, for whoever answers it. */
 export function adviceOn(
   { what, meetOn = '', until = '', noted: { term, full, isFree, isBranch, plan } }: Said['open'],
-  when: When,
-): Sentence[] {
+  when: RuleContext,
+): LocalizedText[] {
   if (what === 'EXTENSION') return term === null ? [] : [extensionOf(term, until, when).sentence]
   return [
     ...(what === 'TERM' && term !== null && !isFree ? [electionTiming(term, meetOn, when).sentence] : []),

@@ -1,5 +1,5 @@
 /** What the superior's answer does: the term, its seats and the posts on the platform, in the transaction of the reply. */
-import { type EntryRow, moveByItself, readWhole, type Whole } from '#modules/core/cases'
+import { type EntryRow, moveByItself, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { isCommittee } from '#contract/roles'
 import { listRenumbered, phoneOf } from '#modules/directory/members'
 import { findTerm, getOrganisation, type SeatHeld, seatElected, type TermHeld, termYears } from '#modules/directory/organisations'
@@ -10,11 +10,11 @@ import {
   type Job,
   type Node,
   type Projection,
-  type Sentence,
+  type LocalizedText,
   type Services,
   sql,
-  tell,
-  wrong,
+  notifyAll,
+  validationError,
 } from '#platform'
 import { type Answers, stateOf } from '#procedures'
 import { addYears, type Course } from '#rules'
@@ -39,7 +39,7 @@ export function seatsIn(story: Story, { elected }: Course): SeatHeld[] {
 const numberFor: Readonly<Record<string, string>> = { 书记: 'secretaryPhone', 组织委员: 'recorderPhone' }
 
 /** Whom whoever replies asks for their numbers. */
-export const toAskFor = (node: Node, whole: Whole): Sentence[] =>
+export const toAskFor = (node: Node, whole: CaseDetail): LocalizedText[] =>
   seatsIn(whole, courseIn(whole))
     .filter(({ role }) => !isCommittee(node) && role in numberFor)
     .map(({ name }) => ({
@@ -48,7 +48,7 @@ export const toAskFor = (node: Node, whole: Whole): Sentence[] =>
     }))
 
 /** Every seat confirms records, with a post or without: whoever replies is told of numbers that one person alone has changed. */
-export async function toBewareOf(ctx: Context, whole: Whole): Promise<Sentence[]> {
+export async function toBewareOf(ctx: Context, whole: CaseDetail): Promise<LocalizedText[]> {
   const seated = seatsIn(whole, courseIn(whole)).map(({ memberId }) => memberId)
   return (await listRenumbered(ctx, seated)).map(({ name, phoneMasked }) => ({
     zh: `${name}登录用的手机号${phoneMasked}由一个人改过，没有人核对。批复前请向本人核对；不对就退回，请支部改正。`,
@@ -65,7 +65,7 @@ async function vouchedFor(ctx: Context, { identity, secrets }: Services, seats: 
   for (const { role, memberId, name } of seats) {
     const heard = said[numberFor[role] ?? '']
     if (typeof heard !== 'string') continue
-    const amiss = (zh: string, en: string) => wrong('INVALID', `body.answers.${numberFor[role]}`, zh, en)
+    const amiss = (zh: string, en: string) => validationError('INVALID', `body.answers.${numberFor[role]}`, zh, en)
     const [accountId, file] = [(await accountsOf(ctx, [memberId])).get(memberId), await phoneOf(ctx, secrets, memberId)]
     if (heard.replaceAll(/\D/g, '') !== (accountId === undefined ? file.phone : await identity.phoneOf(ctx, accountId)))
       throw amiss(
@@ -91,7 +91,7 @@ export async function newTermOf(ctx: Context, node: Node, story: Story): Promise
   return { seq: (requestOf(story).noted.term?.seq ?? 0) + 1, startOn, nominalEndOn, extendedTo: null, seats: seatsIn(story, course) }
 }
 
-async function termAfter(ctx: Context, node: Node, whole: Whole, today: string): Promise<TermHeld> {
+async function termAfter(ctx: Context, node: Node, whole: CaseDetail, today: string): Promise<TermHeld> {
   const { what, until = null } = requestOf(whole)
   const current = await findTerm(ctx, node.id, today)
   if (what === 'TERM' || current === null) return newTermOf(ctx, node, whole)
@@ -100,7 +100,7 @@ async function termAfter(ctx: Context, node: Node, whole: Whole, today: string):
   return { ...current, seats: [...seats, ...current.seats.filter((seat) => !seats.some(({ memberId }) => memberId === seat.memberId))] }
 }
 
-export async function follow(ctx: Context, services: Services, whole: Whole, [entry]: readonly EntryRow[]): Promise<void> {
+export async function follow(ctx: Context, services: Services, whole: CaseDetail, [entry]: readonly EntryRow[]): Promise<void> {
   if (entry?.step === 'decline') return tellWhoLeft(ctx, whole, entry)
   if (entry === undefined || !['SEATED', 'EXTENDED'].includes(stateOf(whole.life))) return
   const node = await organisationOf(ctx, whole)
@@ -111,11 +111,11 @@ export async function follow(ctx: Context, services: Services, whole: Whole, [en
 }
 
 /** Nobody is written out of an election without hearing of it. */
-async function tellWhoLeft(ctx: Context, whole: Whole, { id }: EntryRow): Promise<void> {
+async function tellWhoLeft(ctx: Context, whole: CaseDetail, { id }: EntryRow): Promise<void> {
   const leaving = saidLast(whole, 'decline')?.leaving
   if (leaving?.reason !== 'REFUSES') return
   const superior = whole.offices.get('superior')?.name ?? ''
-  await tell(ctx, [...(await accountsOf(ctx, [leaving.memberId])).values()], {
+  await notifyAll(ctx, [...(await accountsOf(ctx, [leaving.memberId])).values()], {
     kind: 'elections.left',
     title: { zh: '已记下：您退出这次选举', en: 'It was noted that you drop out of the election' },
     body: {
@@ -137,7 +137,7 @@ export const endLapsed = (services: Services): Job => ({
         select k.county, k.id from organisations.organisation o join cases.case k on k.received_by = o.id
         where o.dissolved_on is not null and k.closed_on is null and k.procedure = 'election'`)
       for (const { county, id } of lapsed)
-        await moveByItself(ctx, services, await readWhole(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true), 'lapse')
+        await moveByItself(ctx, services, await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true), 'lapse')
     })
   },
 })

@@ -1,9 +1,9 @@
 /** What each step of an election must hold, and what is noted with it. */
 import type { z } from 'zod'
-import type { Consequences, Whole } from '#modules/core/cases'
+import type { StepHooks, CaseDetail } from '#modules/core/cases'
 import { Consent, Duties, HeadCount, Leaving, Nomination, Tally } from '#contract/membership/elections'
 import { findTerm, whyNoElection } from '#modules/directory/organisations'
-import { cannot, type Context, type Node, type Sentence, wrong } from '#platform'
+import { domainError, type Context, type Node, type LocalizedText, validationError } from '#platform'
 import { type Answers, stateOf } from '#procedures'
 import {
   type Course,
@@ -24,14 +24,14 @@ import { follow } from './seat.ts'
 
 interface At {
   ctx: Context
-  whole: Whole
+  whole: CaseDetail
   node: Node
   course: Course
   said: Answers
 }
 
-const say = (zh: string, en: string): Sentence => ({ zh, en })
-const amiss = (key: string, { zh, en }: Sentence) => wrong('INVALID', `body.answers.${key}`, zh, en)
+const say = (zh: string, en: string): LocalizedText => ({ zh, en })
+const amiss = (key: string, { zh, en }: LocalizedText) => validationError('INVALID', `body.answers.${key}`, zh, en)
 const only = (names: Names, ids: readonly string[]): Names => Object.fromEntries(Object.entries(names).filter(([id]) => ids.includes(id)))
 
 function read<S extends z.ZodType>(shape: S, said: Answers, key: string): z.output<S> {
@@ -43,8 +43,8 @@ function read<S extends z.ZodType>(shape: S, said: Answers, key: string): z.outp
   )
 }
 
-function refuseAny([first]: readonly Sentence[]): void {
-  if (first !== undefined) throw cannot('WRONG_STATE', first.zh, first.en)
+function refuseAny([first]: readonly LocalizedText[]): void {
+  if (first !== undefined) throw domainError('WRONG_STATE', first.zh, first.en)
 }
 
 async function nominate({ ctx, whole, node, course, said }: At): Promise<Said['nominate']['noted']> {
@@ -181,7 +181,7 @@ function report({ course, said }: At): void {
 }
 
 /** What stands in the way of the step for which the case waits. */
-export async function obstaclesOf(ctx: Context, node: Node, whole: Whole, course: Course): Promise<Sentence[]> {
+export async function obstaclesOf(ctx: Context, node: Node, whole: CaseDetail, course: Course): Promise<LocalizedText[]> {
   const [state, today] = [stateOf(whole.life), dayOf(ctx.now)]
   if (whole.closedOn !== null) return []
   const refusal = whyNoElection(node)
@@ -207,7 +207,7 @@ const checks: Readonly<Record<string, (at: At) => unknown>> = { nominate, consen
 const onwards = ['approve', 'nominate', 'consent', 'meet', 'count', 'report', 'reply']
 const longestNumber = 40
 
-async function brings(ctx: Context, whole: Whole, taken: string, said: Answers): Promise<Answers> {
+async function brings(ctx: Context, whole: CaseDetail, taken: string, said: Answers): Promise<Answers> {
   const step = kindOfStep(taken)
   const form = whole.defined.forms[whole.defined.steps[taken]?.form ?? ''] ?? {}
   const [node, course] = [await organisationOf(ctx, whole), courseIn(whole)]
@@ -225,7 +225,7 @@ async function brings(ctx: Context, whole: Whole, taken: string, said: Answers):
   return Object.fromEntries(Object.entries(known).filter(([key, answer]) => key in form && answer !== undefined))
 }
 
-export const ofElections: Partial<Consequences> = {
+export const ofElections: Partial<StepHooks> = {
   isOffered: (_ctx, node) => Promise.resolve(whyNoElection(node) === undefined),
   async opens(ctx, _services, { organisation }, said) {
     if (organisation === null) throw new Error('an election belongs to an organisation')

@@ -1,8 +1,8 @@
 /** What both procedures ask: whom a case is about, and what the branch has voted. */
-import type { Whole } from '#modules/core/cases'
+import type { CaseDetail } from '#modules/core/cases'
 import { passedSince } from '#modules/party-life/meetings'
 import { holdsMembers, listEver, readStanding, type StandingNow } from '#modules/directory/members'
-import { cannot, type Context, DomainError, inTurn, type Node, type Sentence, sql, wrong } from '#platform'
+import { domainError, type Context, DomainError, advisoryLock, type Node, type LocalizedText, sql, validationError } from '#platform'
 import { type Answers, isSentence, type Member } from '#procedures'
 import { addMonths, dated, isAgainst, namedIn } from '#rules'
 
@@ -17,13 +17,13 @@ export const isOffered = async (_ctx: Context, { kind }: Node): Promise<boolean>
  */
 export async function subjectOfNew(ctx: Context, branch: Node | null, procedure: string, said: Answers): Promise<StandingNow> {
   if (branch === null || !(await isOffered(ctx, branch)))
-    throw cannot(
+    throw domainError(
       'KIND_NOT_APPLICABLE',
       '请在党员所在的党支部办理；临时党支部不办这件事。',
       'Do this at the branch of the member; a temporary one does not.',
     )
   const { memberId, name } = memberIn(said)
-  await inTurn(ctx, `${procedure} ${memberId}`)
+  await advisoryLock(ctx, `${procedure} ${memberId}`)
   const member = await readStanding(ctx, branch.county, memberId)
   if (member?.organisationId !== branch.id) throw new DomainError('NOT_ON_ROSTER')
   // A death waits for nothing else.
@@ -34,7 +34,7 @@ export async function subjectOfNew(ctx: Context, branch: Node | null, procedure:
   if (other === undefined) return member
   const end = other.number.slice(-4)
   const zh = `${name}还有一件没有办完（尾号${end}），请先办完或撤回。`
-  throw wrong('WRONG_STATE', 'body.answers.member', zh, `One about ${name} is still open (…${end}). Finish or withdraw it first.`)
+  throw validationError('WRONG_STATE', 'body.answers.member', zh, `One about ${name} is still open (…${end}). Finish or withdraw it first.`)
 }
 
 /** SQL: from and where of the open cases `k` of these kinds about a member. */
@@ -47,7 +47,7 @@ export async function refuseUndecided(ctx: Context, county: string, memberId: st
   const open = await ctx.find(sql<{ end: string }>`
     select right(k.number, 4) as "end" ${openAbout(county, ['standing', 'disposition'], memberId)} limit 1`)
   if (open === undefined) return
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     `这位党员在原支部还有一件党务没有办完（尾号${open.end}），请转出党委先办完或终止，再转接。`,
     `A matter about this member is still open at their branch (…${open.end}). The sending committee finishes or ends it before they move.`,
@@ -55,11 +55,15 @@ export async function refuseUndecided(ctx: Context, county: string, memberId: st
 }
 
 /** The member of a case as they stand now; after a merger or a split that is in another branch. @throws DomainError WRONG_STATE out of the caller's reach */
-export async function subjectOf(ctx: Context, { county, life }: Whole): Promise<StandingNow> {
+export async function subjectOf(ctx: Context, { county, life }: CaseDetail): Promise<StandingNow> {
   const { memberId, name } = memberIn(life.answers)
   const member = await readStanding(ctx, county, memberId)
   if (member !== undefined) return member
-  throw cannot('WRONG_STATE', `${name}已经不在这个支部，请交给上级党委办理。`, `${name} has left this branch. Hand this to the committee.`)
+  throw domainError(
+    'WRONG_STATE',
+    `${name}已经不在这个支部，请交给上级党委办理。`,
+    `${name} has left this branch. Hand this to the committee.`,
+  )
 }
 
 /** A meeting that was held before the case was written down counts, within so many months. */
@@ -84,10 +88,10 @@ const cited = ({ heldOn, title }: { heldOn: string; title: string }) => `${dated
  */
 export async function voteOn(
   ctx: Context,
-  { county, organisationId, life, number }: Whole,
+  { county, organisationId, life, number }: CaseDetail,
   measure: Measure,
   since: string,
-): Promise<Sentence> {
+): Promise<LocalizedText> {
   const { memberId, name } = memberIn(life.answers)
   const others = (await listEver(ctx, county, [organisationId ?? ''])).flatMap((one) => (one.memberId === memberId ? [] : [one.name]))
   const tag = others.includes(name) ? `编号${number.slice(-4)}` : ''
@@ -101,7 +105,7 @@ export async function voteOn(
       en: `On ${dated(vote.heldOn).en} the members passed “${vote.title}”: ${vote.eligible} with a vote, ${vote.present} present, ${vote.agree} in favour`,
     }
   const day = dated(since)
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     `${day.zh}以来，还没有已确认的党员大会通过这件事。请在会议记录里记一项决议，一人一项，标题写“${usual}”，确认记录后再来。`,
     `Since ${day.en} no confirmed meeting of all members has passed this. Record a resolution about this person alone with the title “${usual}”, have the record confirmed, and come back.`,
@@ -109,13 +113,13 @@ export async function voteOn(
 }
 
 /** A record can be corrected after it was confirmed, so the vote is looked at again before anything follows from it. @throws DomainError WRONG_STATE */
-export async function mustStillHold(ctx: Context, { county, organisationId, life, openedOn }: Whole): Promise<void> {
+export async function mustStillHold(ctx: Context, { county, organisationId, life, openedOn }: CaseDetail): Promise<void> {
   const said = life.answers['vote']
   const vote = isSentence(said) ? said.zh : said
   if (typeof vote !== 'string') return
   const passed = await passedSince(ctx, county, organisationId ?? '', addMonths(openedOn, -monthsBack))
   if (passed.some((one) => vote.startsWith(cited(one)))) return
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     '会议记录更正以后，这项决议没有通过。这件不能再办，请撤回或不予批准。',
     'The record of the meeting was corrected, and the resolution did not pass. This cannot go on: withdraw or refuse it.',
@@ -123,5 +127,5 @@ export async function mustStillHold(ctx: Context, { county, organisationId, life
 }
 
 /** By which the ledger names the paper of a case. */
-export const paperOf = ({ defined, number, rows }: Whole): string =>
+export const paperOf = ({ defined, number, rows }: CaseDetail): string =>
   `${defined.states[rows.at(-1)?.state ?? '']?.paper?.zh ?? ''} ${number}`

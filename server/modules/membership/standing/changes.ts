@@ -1,16 +1,16 @@
 /** 党籍和状态变动: whether its time has come, and what it does once it is on record or approved. */
-import type { Consequences } from '#modules/core/cases'
+import type { StepHooks } from '#modules/core/cases'
 import { lastAttended } from '#modules/party-life/meetings'
 import { canHappen, changeStanding, type Decision, letRightsRest, type StandingNow } from '#modules/directory/members'
-import { type Context, wrong } from '#platform'
+import { type Context, validationError } from '#platform'
 import { type Answers, stateOf } from '#procedures'
-import { abroadSuspensionFrom, addMonths, type Deadline, dayInWords, dayOf, droppedOutFrom, removalFrom, suspensionFrom } from '#rules'
+import { abroadSuspensionFrom, addMonths, type Deadline, formatDay, dayOf, droppedOutFrom, removalFrom, suspensionFrom } from '#rules'
 import { isOffered, memberIn, monthsBack, mustStillHold, paperOf, subjectOf, subjectOfNew, voteOn } from './about.ts'
 
 /** `SUSPENDED` of `SUSPENDED_LOST`: the answer says the reason too. */
 const kindOf = (what: string) => what.replace(/^(SUSPENDED|REMOVED)_.*/, '$1') as Decision['kind'] | 'RIGHTS_REST'
 
-const refusal = (zh: string, en: string) => wrong('WRONG_STATE', 'body.answers.what', zh, en)
+const refusal = (zh: string, en: string) => validationError('WRONG_STATE', 'body.answers.what', zh, en)
 
 function must<T>(known: T | null | false, zh: string, en: string): T {
   if (known === null || known === false) throw refusal(zh, en)
@@ -68,7 +68,12 @@ function judge(member: StandingNow, said: Answers, county: string, today: string
       `${name} works away: contact is written down under “Floating members”.`,
     )
   if (typeof said['on'] === 'string' && said['on'] < (member.joinedOn ?? ''))
-    throw wrong('DATES_DISAGREE', 'body.answers.on', '这一天在入党之前，请核对年份。', 'That is before they joined; check the year.')
+    throw validationError(
+      'DATES_DISAGREE',
+      'body.answers.on',
+      '这一天在入党之前，请核对年份。',
+      'That is before they joined; check the year.',
+    )
   const first = firstDay(member, said, county)
   if (first !== undefined && today < first.day) throw refusal(`还没有到时候：${first.sentence.zh}。`, `Not yet. ${first.sentence.en}.`)
   return first
@@ -79,8 +84,8 @@ async function mustBeLost(ctx: Context, county: string, { memberId, name, lostCo
   const since = said['what'] === 'LOST_CONTACT' ? String(said['on']) : said['what'] === 'SUSPENDED_LOST' ? lostContactSince : null
   const seen = since === null ? null : await lastAttended(ctx, county, memberId)
   if (since === null || seen === null || seen <= since) return
-  const { zh, en } = dayInWords(seen, '-')
-  throw wrong(
+  const { zh, en } = formatDay(seen, '-')
+  throw validationError(
     'DATES_DISAGREE',
     said['what'] === 'LOST_CONTACT' ? 'body.answers.on' : 'body.answers.what',
     `${name}${zh}还参加了组织生活，失去联系不能早于这一天。已经登记错了的，先登记恢复联系。`,
@@ -88,7 +93,7 @@ async function mustBeLost(ctx: Context, county: string, { memberId, name, lostCo
   )
 }
 
-export const ofChanges: Partial<Consequences> = {
+export const ofChanges: Partial<StepHooks> = {
   isOffered,
   async opens(ctx, _services, { organisation, on }, said) {
     const [member, county] = [await subjectOfNew(ctx, organisation, 'standing', said), organisation?.county ?? '']

@@ -1,7 +1,7 @@
 /** 组织处置: the vote is read from the minutes, and the membership ends on the day the decision is announced. */
-import type { Consequences } from '#modules/core/cases'
+import type { StepHooks } from '#modules/core/cases'
 import { canHappen, changeStanding } from '#modules/directory/members'
-import { cannot, wrong } from '#platform'
+import { domainError, validationError } from '#platform'
 import { appealBy, dayOf, mendedBy } from '#rules'
 import { isOffered, type Measure, memberIn, mustStillHold, paperOf, subjectOf, subjectOfNew, voteOn } from './about.ts'
 
@@ -14,7 +14,7 @@ const afterVote = ['approve', 'confirm', 'insist', 'giveTime', 'resigned', 'remo
 /** Steps against somebody, who must still be a member there. */
 const against = ['allow', 'voted', 'notMended', ...afterVote]
 
-export const ofDispositions: Partial<Consequences> = {
+export const ofDispositions: Partial<StepHooks> = {
   isOffered,
   async opens(ctx, _services, { organisation }, said) {
     await subjectOfNew(ctx, organisation, 'disposition', said)
@@ -23,7 +23,7 @@ export const ofDispositions: Partial<Consequences> = {
   async brings(ctx, whole, step, said) {
     const [{ county, rows, life }, today] = [whole, dayOf(ctx.now)]
     if (against.includes(step) && !canHappen('REMOVED', await subjectOf(ctx, whole)))
-      throw cannot('WRONG_STATE', '此人已经不是党员，这件不必再办，请终止处置。', 'They are no member any more; drop it.')
+      throw domainError('WRONG_STATE', '此人已经不是党员，这件不必再办，请终止处置。', 'They are no member any more; drop it.')
     if (afterVote.includes(step)) await mustStillHold(ctx, whole)
     if (step === 'voted')
       return { vote: await voteOn(ctx, whole, life.answers['measure'] as Measure, rows.at(-1)?.on ?? today), isVoted: true }
@@ -31,7 +31,7 @@ export const ofDispositions: Partial<Consequences> = {
     if (step === 'resigned' || step === 'removed') return { sum: appealBy(today, county).sentence }
     const { day, sentence } = mendedBy(today, county)
     if (step === 'giveTime' && String(said['mendBy']) > day)
-      throw wrong('INVALID', 'body.answers.mendBy', `${sentence.zh}。`, `${sentence.en}.`)
+      throw validationError('INVALID', 'body.answers.mendBy', `${sentence.zh}。`, `${sentence.en}.`)
     return {}
   },
   async moved(ctx, services, whole, [taken]) {

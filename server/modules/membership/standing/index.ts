@@ -1,5 +1,5 @@
 /** States and ends 党籍变动: what the definitions `standing` and `disposition` do to the record of a member. It keeps nothing itself. */
-import { consequences } from '#modules/core/cases'
+import { stepHooks } from '#modules/core/cases'
 import { provideUndecided } from '#modules/directory/members'
 import type { Module } from '#platform'
 import { refuseUndecided } from './about.ts'
@@ -13,7 +13,7 @@ export const standing: Module = {
   tasks: timesThatAreUp,
   provides() {
     provideUndecided(refuseUndecided)
-    consequences.set('standing', ofChanges)
-    consequences.set('disposition', ofDispositions)
+    stepHooks.set('standing', ofChanges)
+    stepHooks.set('disposition', ofDispositions)
   },
 }

@@ -6,22 +6,22 @@ import * as cases from '#contract/core/cases'
 import { getMember, putMember, putStanding, transferMember } from '#contract/directory/members'
 import { amendGathering } from '#contract/party-life/record'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { changeStanding, rosterOf, transfer } from '#modules/directory/members'
 import { type Node, setClock, sql, transact } from '#platform'
 import type { Answers, Member } from '#procedures'
-import { addDays, dayInWords } from '#rules'
+import { addDays, formatDay } from '#rules'
 import { standingVectors } from '#rules/vectors'
 import { application, numberOfApplicant } from '../../../test/admission.ts'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { foundGroup } from '../../../test/group.ts'
 import { memberBody, registerMembers } from '../../../test/membership.ts'
-import { doWhole } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/passTime.ts'
 import { readPdf } from '../../../test/pdf.ts'
 import { opening, resolve, stepIn, takeIn } from '../../../test/standing.ts'
 import { askTransfer } from '../../../test/transfer.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let branch: Node
 let town: Node
 let county: Node
@@ -34,23 +34,23 @@ let department: Person
 async function on(day: string) {
   setClock(new Date(`${day}T12:00:00+08:00`))
   ;[secretary, recorder, committee, department] = await Promise.all([
-    secretary.elsewhere(place.house),
-    recorder.elsewhere(place.house),
-    committee.elsewhere(place.house),
-    department.elsewhere(place.house),
+    secretary.elsewhere(testApp.app),
+    recorder.elsewhere(testApp.app),
+    committee.elsewhere(testApp.app),
+    department.elsewhere(testApp.app),
   ])
 }
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  ;[branch, town, county] = [place.node('甲村党支部'), place.node('甲镇党委'), place.node('甲县委')]
-  secretary = await place.signIn('BRANCH_SECRETARY', branch, { name: '李阿普' })
-  recorder = await place.signIn('RECORDER', branch, { name: '白云芬' })
-  committee = await place.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' })
-  department = await place.signIn('ORG_DEPARTMENT', county, { name: '何振华' })
+  testApp = await createTestApp()
+  ;[branch, town, county] = [testApp.node('甲村党支部'), testApp.node('甲镇党委'), testApp.node('甲县委')]
+  secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李阿普' })
+  recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬' })
+  committee = await testApp.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' })
+  department = await testApp.signIn('ORG_DEPARTMENT', county, { name: '何振华' })
   await registerMembers(secretary, branch, 4, { branchSince: '2010-01-01' })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 let made = 0
 async function somebody(more: Parameters<typeof registerMembers>[3] = {}): Promise<Member> {
@@ -68,7 +68,7 @@ const decide = async (...what: Parameters<typeof asking>) => takeIn(committee, t
 const record = ({ memberId }: Member) => secretary.call(getMember, { params: { organisationId: branch.id, memberId } })
 const tasks = async (who: Person) => (await who.call(listMyTasks)).items.map(({ title }) => title.zh)
 const onRoster = async ({ memberId }: Member, day: string) =>
-  (await place.inside((ctx) => rosterOf(ctx, branch, { day }))).find((one) => one.memberId === memberId)
+  (await testApp.inside((ctx) => rosterOf(ctx, branch, { day }))).find((one) => one.memberId === memberId)
 
 async function lastPaper({ id: caseId, entries }: Awaited<ReturnType<typeof write>>): Promise<string> {
   const entryId = entries.findLast(({ paper }) => paper !== null)?.id ?? ''
@@ -124,7 +124,7 @@ describe('the vectors, on the server and on paper', () => {
       await decide(member, 'SUSPENDED_LOST')
     }
     const more = what === 'REMOVED_IDLE' ? { idleSince: since } : {}
-    const [from, day] = [dayInWords(since, '-'), dayInWords(first, '-')]
+    const [from, day] = [formatDay(since, '-'), formatDay(first, '-')]
     const said = new RegExp(`${from.zh}.+从${day.zh}起`)
     await on(addDays(first, -1))
     expect(await refused(member, what, more)).toMatch(said)
@@ -142,7 +142,7 @@ describe('the vectors, on the server and on paper', () => {
 test('whoever is suspended comes back, and was no member in between', async () => {
   await on('2031-01-10')
   const member = await somebody()
-  await foundGroup(place, branch, '第一党小组', [member.memberId])
+  await foundGroup(testApp, branch, '第一党小组', [member.memberId])
   await write(member, 'ABROAD', { on: '2030-12-01' })
   await decide(member, 'SUSPENDED_SETTLED')
   await on('2031-06-10')
@@ -171,7 +171,7 @@ test('rights rest from a day to a day, and no reason is asked', async () => {
   await decide(member, 'RIGHTS_REST', { on: '2032-05-01', until: '2033-04-30', document: '金纪〔2032〕7号' })
   expect(await votes('2032-04-30', '2032-05-01', '2033-04-30', '2033-05-01')).toEqual([true, false, false, true])
   const stranger = sql`select members.rests_until(${branch.county}, ${member.memberId}, '2032-06-01', null) as until`
-  expect(await transact(place.house.services.pool, (ctx) => ctx.get(stranger))).toEqual({ until: null })
+  expect(await transact(testApp.app.services.pool, (ctx) => ctx.get(stranger))).toEqual({ until: null })
   await on('2034-02-10')
   await decide(member, 'RIGHTS_REST', { on: '2034-02-01', until: '2035-01-31', document: '金纪〔2034〕2号' })
   await decide(member, 'RIGHTS_REST', { on: '2034-02-01', until: '2034-02-09', document: '金纪〔2034〕3号' })
@@ -182,7 +182,7 @@ test('whoever becomes a full member votes from the approval on, though their yea
   await on('2034-09-10')
   const member = await somebody({ stage: 'PROBATIONARY', joinedOn: '2033-07-01', fullMemberOn: null })
   const decision = { kind: 'MADE_FULL', on: '2034-07-01', approvedOn: '2034-09-10', paper: '批复' } as const
-  await place.inside((ctx) => changeStanding(ctx, place.house.services, branch.county, member.memberId, decision))
+  await testApp.inside((ctx) => changeStanding(ctx, testApp.app.services, branch.county, member.memberId, decision))
   expect([await onRoster(member, '2034-09-09'), await onRoster(member, '2034-09-10')]).toMatchObject([
     { hasVote: false },
     { hasVote: true },
@@ -193,15 +193,15 @@ test('a disposition: heard, a time to mend, asked to resign, removed, and overtu
   await on('2035-01-31')
   const identityNumber = numberOfApplicant()
   const member = await somebody({ identityNumber })
-  const own = await place.signIn('MEMBER', branch, member)
-  const province = await place.signIn('ORG_DEPARTMENT', '省委', { name: '段永康' })
+  const own = await testApp.signIn('MEMBER', branch, member)
+  const province = await testApp.signIn('ORG_DEPARTMENT', '省委', { name: '段永康' })
   const { id } = await secretary.call(
     cases.openCase,
     opening(branch, 'disposition', { member, grounds: '长期不参加学习', measure: 'MEND' }),
   )
-  await (await place.signIn('MEMBER', branch, await somebody())).refusal(cases.getMyCase, { params: { caseId: id } })
+  await (await testApp.signIn('MEMBER', branch, await somebody())).refusal(cases.getMyCase, { params: { caseId: id } })
   const say = async (step: string, answers: Answers) => {
-    const self = await own.elsewhere(place.house)
+    const self = await own.elsewhere(testApp.app)
     const { entries } = await self.call(cases.getMyCase, { params: { caseId: id } })
     return self.call(cases.moveMyCase, { params: { caseId: id, entryId: randomUUID() }, body: { step, answers, seen: entries.length } })
   }
@@ -221,7 +221,7 @@ test('a disposition: heard, a time to mend, asked to resign, removed, and overtu
   expect(await record(member)).toMatchObject({ counts: true })
 
   await on('2036-02-02')
-  await doWhole(place.house, 'cases.keepTime')
+  await runJobToEnd(testApp.app, 'cases.keepTime')
   await takeIn(secretary, branch, id, 'notMended', { grounds: '仍不参加', measure: 'PERSUADE' })
   await say('answer', { view: '不同意' })
   await takeIn(committee, town, id, 'allow')
@@ -239,7 +239,7 @@ test('a disposition: heard, a time to mend, asked to resign, removed, and overtu
   expect(await record(member)).toMatchObject({ stage: 'FULL' })
   const { entries } = await takeIn(secretary, branch, id, 'removed')
   expect(await record(member)).toMatchObject({ stage: 'FORMER' })
-  const paper = await (await own.elsewhere(place.house)).ask(getMyCasePaper, { params: { caseId: id, entryId: entries.at(-1)?.id ?? '' } })
+  const paper = await (await own.elsewhere(testApp.app)).ask(getMyCasePaper, { params: { caseId: id, entryId: entries.at(-1)?.id ?? '' } })
   expect(readPdf(paper.body as Buffer).text).toContain('2036年4月2日以前申诉')
 
   await on('2036-03-01')
@@ -250,7 +250,7 @@ test('a disposition: heard, a time to mend, asked to resign, removed, and overtu
   expect((await secretary.refusal(cases.openCase, forged)).code, 'no application takes the appeal away').toBe('IDENTITY_NUMBER_TAKEN')
   await say('appeal', { appeal: '我请过假' })
   await department.refusal(cases.takeStep, await stepIn(department, county, id, 'uphold', { reason: '无误' }))
-  await takeIn(await province.elsewhere(place.house), place.node('省委'), id, 'overturn', { reason: '确有请假' })
+  await takeIn(await province.elsewhere(testApp.app), testApp.node('省委'), id, 'overturn', { reason: '确有请假' })
   expect(await record(member)).toMatchObject({ stage: 'FULL', membership: 'NORMAL', counts: true })
 })
 
@@ -290,7 +290,7 @@ describe('what does not end a membership', () => {
     await takeIn(recorder, branch, id, 'voted')
     const body = { field: 'votes' as const, of: agenda[0]?.id ?? '', new: '1 0 0', reason: '票数抄错了' }
     const params = { organisationId: branch.id, gatheringId, amendmentId: randomUUID() }
-    await agreed(committee, () => secretary.call(amendGathering, { params, body }))
+    await withApproval(committee, () => secretary.call(amendGathering, { params, body }))
     expect((await sent(committee, town, id, 'approve')).body).toMatchObject({ detail: expect.stringContaining('更正以后') })
   })
 
@@ -325,7 +325,7 @@ describe('what does not end a membership', () => {
     expect((await secretary.refusal(putMember, { params, body })).fields).toMatchObject([{ path: 'body.reason' }])
     const { code, detail } = await secretary.refusal(putMember, { params, body: { ...body, reason: '抄错了行' } })
     expect([code, detail]).toEqual(['AGREEMENT_NEEDED', expect.stringContaining('抄错了行')])
-    await agreed(committee, () => secretary.call(putStanding, { params, body: { ...axes, reason: '抄错了行' } }))
+    await withApproval(committee, () => secretary.call(putStanding, { params, body: { ...axes, reason: '抄错了行' } }))
     const kind = 'stage' in axes ? 'CORRECTED_OUT' : 'CORRECTED'
     expect(await record(member)).toMatchObject({ ...axes, changes: [{ kind: 'REGISTERED' }, { kind, paper: '抄错了行' }] })
   })
@@ -338,11 +338,11 @@ describe('what does not end a membership', () => {
 
   test('nobody moves away from what is being decided about them, by a letter or by the superior of both branches', async () => {
     const member = await somebody()
-    const caseId = await askTransfer({ who: recorder, at: branch }, member, place.node('乙镇党委'))
+    const caseId = await askTransfer({ who: recorder, at: branch }, member, testApp.node('乙镇党委'))
     const id = await proposed(secretary, member)
     const move = {
       params: { organisationId: town.id, memberId: member.memberId },
-      body: { branchId: place.node('乙村党支部').id, since: '2037-03-01' },
+      body: { branchId: testApp.node('乙村党支部').id, since: '2037-03-01' },
     }
     for (const { body } of [await sent(committee, town, caseId, 'approve'), await committee.ask(transferMember, move)])
       expect.soft(body).toMatchObject({ detail: expect.stringContaining('没有办完') })
@@ -355,14 +355,14 @@ describe('what does not end a membership', () => {
     const { id } = await idle(member)
     await resolve(recorder, secretary, branch, `对${member.name}予以除名`)
     await takeIn(recorder, branch, id, 'voted')
-    const into = place.node('乙村党支部')
-    await place.inside((ctx) => transfer(ctx, branch, into, [member.memberId], { on: '2037-03-01', paper: '党组织拆分' }))
+    const into = testApp.node('乙村党支部')
+    await testApp.inside((ctx) => transfer(ctx, branch, into, [member.memberId], { on: '2037-03-01', paper: '党组织拆分' }))
     expect((await sent(committee, town, id, 'approve')).status).toBe(200)
   })
 
   test('nor does anybody call off what is about themselves', async () => {
     const member = await somebody()
-    const own = await place.signIn('RECORDER', branch, member)
+    const own = await testApp.signIn('RECORDER', branch, member)
     const rest = await write(member, 'RIGHTS_REST', { on: '2037-03-01', until: '2038-02-28', document: '金纪〔2037〕1号' })
     for (const id of [await proposed(secretary, member), rest.id])
       expect.soft((await sent(own, branch, id, 'withdraw', { reason: '不必了' })).body).toMatchObject({ code: 'SAME_PERSON' })

@@ -3,7 +3,7 @@ import { educations, ethnicities } from '#contract/codes'
 import { genders, memberships, stages } from '#contract/directory/members'
 import { type NationalItem, nationalItems } from '#contract/membership/national'
 import { type Vocabulary, vocabulary } from '#contract/vocabulary'
-import { type Sentence, wrong } from '#platform'
+import { type LocalizedText, validationError } from '#platform'
 import { dayIn, narrow } from '#procedures'
 import { checkIdentityNumber, isDay, maskIdentity, maskPhone } from '#rules'
 
@@ -96,7 +96,12 @@ export function readSheet({
   rows: readonly { line: number; cells: string }[]
 }): SheetRow[] {
   if (!items.includes('name') || !items.includes('identityNumber'))
-    throw wrong('INVALID', 'body.items', '表格要有“姓名”和“公民身份号码”两列', 'the sheet needs columns for name and identity number')
+    throw validationError(
+      'INVALID',
+      'body.items',
+      '表格要有“姓名”和“公民身份号码”两列',
+      'the sheet needs columns for name and identity number',
+    )
   return rows.map(({ line, cells }) => {
     const texts = cells.split('\t').map((text) => text.trim())
     const read = items.map((item, n) => ({ item, text: texts[n] ?? '', value: valueIn(item, texts[n] ?? '') }))
@@ -109,7 +114,7 @@ export function readSheet({
 }
 
 /** Why nobody new is taken in under this number. Excel keeps 15 digits of a number, and one in eleven that end in its zeros passes the check. */
-export function numberAmiss(number: string): Sentence | undefined {
+export function numberAmiss(number: string): LocalizedText | undefined {
   if (/E\+?\d+$|^\d{15}000$/.test(number))
     return {
       zh: '身份证号的后三位被Excel改掉了。请把这一列设为“文本”再重新录入；号码确实以000结尾的，请在“党员”里登记。',
@@ -121,14 +126,14 @@ export function numberAmiss(number: string): Sentence | undefined {
 }
 
 /** In words, numbers masked. */
-export function shown(item: NationalItem, value: string): Sentence {
+export function shown(item: NationalItem, value: string): LocalizedText {
   const codes = coded[item]
   if (codes?.includes(value) === true) return codes.words[value] ?? { zh: value, en: value }
   const text = item === 'identityNumber' && !value.includes('E+') ? maskIdentity(value) : item === 'phone' ? maskPhone(value) : value
   return { zh: text, en: text }
 }
 
-export const namesOf = (items: readonly NationalItem[]): Sentence => ({
+export const namesOf = (items: readonly NationalItem[]): LocalizedText => ({
   zh: items.map((item) => nationalItems.words[item].zh).join('、'),
   en: items.map((item) => nationalItems.words[item].en).join(', '),
 })

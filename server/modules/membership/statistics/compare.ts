@@ -2,7 +2,18 @@
 import { differenceKinds, type listDifferences, type putNationalRoster, type takeItem } from '#contract/membership/national'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import { nameOf } from '#modules/directory/organisations'
-import { cannot, type Context, DomainError, type Node, put, Scope, type Sentence, type Services, sql, wrongCursor } from '#platform'
+import {
+  domainError,
+  type Context,
+  DomainError,
+  type Node,
+  put,
+  Scope,
+  type LocalizedText,
+  type Services,
+  sql,
+  invalidCursor,
+} from '#platform'
 import { dayOf } from '#rules'
 import { numberAmiss, readSheet, type SheetRow, shown } from './cells.ts'
 import { branchOf, canTake, differingItems, listBranches, listFiles, type Match, matcher, type MemberFile, writeFile } from './files.ts'
@@ -65,7 +76,7 @@ const notes = {
     zh: '请到全国系统里补上。这里的会议、党费照常办理。',
     en: 'Add them to the national system. Meetings and dues go on here as usual.',
   },
-} satisfies Record<string, Sentence>
+} satisfies Record<string, LocalizedText>
 
 const ofFile = ({ id, values, branch }: MemberFile) => ({
   key: id,
@@ -76,7 +87,7 @@ const ofFile = ({ id, values, branch }: MemberFile) => ({
   organisationName: branch.name,
 })
 
-function differs(file: MemberFile, row: Uploaded, note: Sentence | null): Difference {
+function differs(file: MemberFile, row: Uploaded, note: LocalizedText | null): Difference {
   const fields = differingItems(file, row).map((item) => ({
     item,
     here: shown(item, file.values[item]),
@@ -88,7 +99,7 @@ function differs(file: MemberFile, row: Uploaded, note: Sentence | null): Differ
 
 function onlyThere(
   { line, values: { name = '', identityNumber = '' }, organisationId, organisationName }: Uploaded,
-  note: Sentence,
+  note: LocalizedText,
 ): Difference {
   const identityMasked = shown('identityNumber', identityNumber).zh
   return {
@@ -126,7 +137,7 @@ function compare(rows: readonly Uploaded[], listed: readonly MemberFile[]): Diff
 /** @throws DomainError TOO_MANY_RECORDS */
 export async function list(ctx: Context, services: Services, node: Node, query: QueryOf<typeof listDifferences>): Promise<Differences> {
   const { kind, limit, cursor = '0' } = query
-  if (!/^\d{1,6}$/.test(cursor)) throw wrongCursor()
+  if (!/^\d{1,6}$/.test(cursor)) throw invalidCursor()
   const { parts, files, rows } = await readBoth(ctx, services, node)
   // Of a branch for which nothing was uploaded, nobody is missing there.
   const covered = new Set(parts.map(({ organisationId }) => organisationId))
@@ -159,7 +170,7 @@ export async function take(
   const [file, value] = [row?.file, row?.values[item]]
   if (row === undefined || file === undefined) throw new DomainError('NOT_FOUND')
   if (value === undefined || !canTake(row, item) || shown(item, value).zh !== there)
-    throw cannot(
+    throw domainError(
       'STALE_VERSION',
       '上传的名册里已经不是这样写的了，请重新查看。',
       'The uploaded roster does not say this any more. Look again.',

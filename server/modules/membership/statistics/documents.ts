@@ -1,10 +1,10 @@
 /** 党内统计年报 on A4 and as Excel. */
-import { centred, type Column, fonts, note, Sheet, small, workbook } from '#modules/portal/papers'
-import { dayInWords, dayOf } from '#rules'
+import { centred, type Column, fonts, note, PdfDocument, small, workbook } from '#modules/portal/papers'
+import { formatDay, dayOf } from '#rules'
 import type { Figures } from './figures.ts'
 import type { Year } from './year.ts'
 
-const longDay = (day: string) => dayInWords(day, '-').zh
+const longDay = (day: string) => formatDay(day, '-').zh
 const signed = (count: number) => (count > 0 ? `+${count}` : String(count))
 
 /** A table of so many rows is not divided between two pages. */
@@ -32,7 +32,7 @@ const balanceOf = ({ beginning, changes, unexplained, end }: Figures) => [
 export async function writePdf(year: Year, figures: Figures, now: Date): Promise<Buffer> {
   const title = `${year.name}${titleOf(year)}`
   const foot = `${title}　指纹 ${figures.fingerprint.slice(0, 16)}`
-  const sheet = new Sheet(await fonts(), { title, foot, at: new Date(year.locked?.at ?? now) })
+  const sheet = new PdfDocument(await fonts(), { title, foot, at: new Date(year.locked?.at ?? now) })
   const head = (...words: string[]) => words.map((text) => centred(text, true))
   sheet.title(year.name, titleOf(year))
   sheet.centred(standingOf(year, now), note)

@@ -5,13 +5,13 @@ import { genders, memberChanges, stages } from '#contract/directory/members'
 import { organisationKinds } from '#contract/directory/organisations'
 import type { Statistics } from '#contract/membership/statistics'
 import type { Vocabulary } from '#contract/vocabulary'
-import { hashOf, type Sentence } from '#platform'
+import { hashOf, type LocalizedText } from '#platform'
 import { ageBands, explainYear } from '#rules'
 
 export type Figures = NonNullable<z.output<typeof Statistics>['figures']>
 /** By cell; what is absent is none. */
 export type Sums = Record<string, number>
-type Cell = readonly [cell: string, words: Sentence]
+type Cell = readonly [cell: string, words: LocalizedText]
 
 /** By the first digit of GB/T 4658. */
 const schooling: readonly Cell[] = [

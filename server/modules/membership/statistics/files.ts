@@ -3,7 +3,7 @@ import { MemberInput } from '#contract/directory/members'
 import { type NationalItem, nationalItems, plainItems } from '#contract/membership/national'
 import { nameDots, writeMember } from '#modules/directory/members'
 import { findNode } from '#modules/directory/organisations'
-import { cannot, type Context, DomainError, type Node, Scope, type Services, sql } from '#platform'
+import { domainError, type Context, DomainError, type Node, Scope, type Services, sql } from '#platform'
 import { narrow } from '#procedures'
 import { maskIdentity, maskPhone } from '#rules'
 import { namesOf, numberAmiss, type SheetRow, valueIn, type Values } from './cells.ts'
@@ -42,7 +42,11 @@ export function branchOf(branches: readonly Branch[], node: Node, { values: { br
 }
 
 export const tooMany = (most: number) =>
-  cannot('TOO_MANY_RECORDS', `一次最多${most}人，请选择一个下级党组织。`, `${most} people at a time at most: choose an organisation below.`)
+  domainError(
+    'TOO_MANY_RECORDS',
+    `一次最多${most}人，请选择一个下级党组织。`,
+    `${most} people at a time at most: choose an organisation below.`,
+  )
 
 /** Everybody at this organisation and below, with their numbers opened: never to be shown as it is. @throws DomainError TOO_MANY_RECORDS */
 export async function listFiles(ctx: Context, { secrets }: Services, node: Node, most = 10_000): Promise<MemberFile[]> {
@@ -144,5 +148,5 @@ export async function writeFile(
   })
   if (data !== undefined) return writeMember(ctx, services, branch, id, data)
   const { zh, en } = namesOf(nationalItems.filter((item) => error.issues.some(({ path }) => path[0] === item)))
-  throw cannot('INVALID', `${zh}没有填、太长或者写法不对，请核对。`, `Missing, too long or malformed: ${en}. Check it.`)
+  throw domainError('INVALID', `${zh}没有填、太长或者写法不对，请核对。`, `Missing, too long or malformed: ${en}. Check it.`)
 }

@@ -1,7 +1,19 @@
 /** Locking a year: first the tree, at once, and then its people, county by county where they are many (docs/adr/0038). */
 import { holds } from '#contract/roles'
 import { findGoLiveDay, findNode } from '#modules/directory/organisations'
-import { addJob, cannot, type Context, inTurn, type Job, type Node, put, type RawBuilder, Scope, sql, type TasksOf } from '#platform'
+import {
+  addJob,
+  domainError,
+  type Context,
+  advisoryLock,
+  type Job,
+  type Node,
+  put,
+  type RawBuilder,
+  Scope,
+  sql,
+  type TasksOf,
+} from '#platform'
 import { dayOf, lockBy, yearEnd } from '#rules'
 import { around, placesAt, treeAt } from './lines.ts'
 import { countiesLeft, findCount, findLock, isLarge, keyOf, refuseFuture, sumsOf } from './year.ts'
@@ -9,7 +21,7 @@ import { countiesLeft, findCount, findLock, isLarge, keyOf, refuseFuture, sumsOf
 const name = 'statistics.count'
 
 /** Closings are numbered, and nobody is written down twice. */
-const oneAtATime = (ctx: Context) => inTurn(ctx, 'closing of statistics')
+const oneAtATime = (ctx: Context) => advisoryLock(ctx, 'closing of statistics')
 
 /** @param byName who locks it; null where it is only the beginning of the next year */
 async function closeTree(ctx: Context, tree: RawBuilder<unknown>, year: number, byName: string | null): Promise<void> {
@@ -40,7 +52,7 @@ async function closePeople(ctx: Context, node: Node, year: number, county: strin
 export async function askCount(ctx: Context, node: Node, year: number): Promise<void> {
   refuseFuture(ctx, year)
   if (!(await isLarge(ctx, node))) return
-  await inTurn(ctx, `count of ${node.id}`)
+  await advisoryLock(ctx, `count of ${node.id}`)
   const isFinal = (await findLock(ctx, node, year)) !== undefined
   const before = await findCount(ctx, node, year)
   if (before === undefined || (!isFinal && countiesLeft(before).length === 0)) {
@@ -58,7 +70,7 @@ export async function askCount(ctx: Context, node: Node, year: number): Promise<
 /** Locks a year for an organisation and all below it. What is locked already stays as it is. @throws DomainError DATES_DISAGREE */
 export async function lock(ctx: Context, node: Node, year: number, byName: string): Promise<void> {
   if (dayOf(ctx.now) <= yearEnd(year))
-    throw cannot(
+    throw domainError(
       'DATES_DISAGREE',
       `${year}年还没有过完，${year + 1}年1月1日起可以锁定。`,
       `${year} is not over: it can be locked from 1 January.`,
@@ -80,7 +92,7 @@ export const countJob: Job = {
     const node = await findNode(ctx, organisationId)
     if (node === undefined) return undefined
     await oneAtATime(ctx)
-    await inTurn(ctx, `count of ${node.id}`)
+    await advisoryLock(ctx, `count of ${node.id}`)
     const count = await findCount(ctx, node, year)
     const [county] = count === undefined ? [] : countiesLeft(count)
     if (county === undefined) return undefined

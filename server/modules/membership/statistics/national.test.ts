@@ -3,25 +3,25 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listAgreements } from '#contract/portal/agreements'
 import { getMember, listMembers, putMember } from '#contract/directory/members'
 import * as national from '#contract/membership/national'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { checkCharacter } from '#rules'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { memberBody } from '../../../test/membership.ts'
 import { cellsIn, type RosterRow, sheetOf } from '../../../test/statistics.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let committee: Person
 let secretary: Person
 
 beforeAll(async () => {
-  home = await openTestHouse()
-  committee = await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
-  secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
+  testApp = await createTestApp()
+  committee = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
 })
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
-const at = (name: string) => ({ organisationId: home.node(name).id })
+const at = (name: string) => ({ organisationId: testApp.node(name).id })
 const number = (n: number) => `53000019001201${n}${checkCharacter(`53000019001201${n}`)}`
 const row = (n: number, name: string, more: RosterRow = {}): RosterRow => ({
   name,
@@ -85,7 +85,7 @@ test('a sheet is tried first, says what each row does, and is the same the secon
 })
 
 test('what Excel and people do to cells is understood, and no row is taken for somebody else’s', async () => {
-  const [place, who] = ['丙村党支部', await home.signIn('BRANCH_SECRETARY', '丙村党支部')]
+  const [place, who] = ['丙村党支部', await testApp.signIn('BRANCH_SECRETARY', '丙村党支部')]
   const [one = 0, other = 0] = Array.from({ length: 99 }, (_, n) => 200 + n).filter((n) => number(n).endsWith('X'))
   const plain = { branch: place, phone: '无', lostContactSince: '—' }
   const rows = [row(one, '王伟', { ...plain, bornOn: '18264', landline: '8710000000' }), row(other, '王伟', plain)]
@@ -101,8 +101,8 @@ test('what Excel and people do to cells is understood, and no row is taken for s
 test('a sheet gets round no agreement, and asks for none', async () => {
   const { id } = await recordOf('岩温')
   await send(secretary, '甲村党支部', [row(111, '白云芬', { phone: '10000000111' })])
-  const owner = await home.signIn('MEMBER', '甲村党支部', { memberId: (await recordOf('白云芬')).id })
-  await home.inside((ctx) =>
+  const owner = await testApp.signIn('MEMBER', '甲村党支部', { memberId: (await recordOf('白云芬')).id })
+  await testApp.inside((ctx) =>
     ctx.query(
       sql`update platform.account set phone_hash = (select phone_hash from members.member where id = subject_id) where id = ${owner.accountId}`,
     ),
@@ -120,7 +120,7 @@ test('a sheet gets round no agreement, and asks for none', async () => {
   expect((await secretary.call(listAgreements)).mine).toEqual([])
 
   // A trial is no way of finding out unseen who is a member elsewhere.
-  const hits = () => home.inside((ctx) => ctx.query(sql`select from platform.audit where operation = ${putMember.id} and row_count = 0`))
+  const hits = () => testApp.inside((ctx) => ctx.query(sql`select from platform.audit where operation = ${putMember.id} and row_count = 0`))
   const before = (await hits()).length
   expect(await send(secretary, '甲村党支部', [row(103, '李明')], true)).toEqual(saying('^wrong 这个身份证号已登记在册'))
   expect(await hits()).toHaveLength(before + 1)
@@ -129,7 +129,7 @@ test('a sheet gets round no agreement, and asks for none', async () => {
   await secretary.call(national.putNationalRoster, { params: at('甲村党支部'), body: sheetOf(rows) })
   const press = { params: { ...at('甲村党支部'), memberId: owner.memberId }, body: { item: 'phone', there: '100****0999' } } as const
   expect((await secretary.refusal(national.takeItem, press)).code).toBe('AGREEMENT_NEEDED')
-  await agreed(committee, () => secretary.call(national.takeItem, press))
+  await withApproval(committee, () => secretary.call(national.takeItem, press))
   expect((await recordOf('白云芬')).phoneMasked).toBe('100****0999')
 })
 
@@ -153,11 +153,11 @@ test('the roster goes out in the national order and comes back unchanged; full n
 
   const asked = { params: at('甲村党支部'), purpose: '报全国系统' }
   expect((await secretary.refusal(national.getFullRosterBook, asked)).code).toBe('AGREEMENT_NEEDED')
-  const full = await cellsIn(await agreed(committee, () => secretary.call(national.getFullRosterBook, asked)))
+  const full = await cellsIn(await withApproval(committee, () => secretary.call(national.getFullRosterBook, asked)))
   expect(full[3]).toEqual(expect.arrayContaining([number(101), '10000000101']))
   expect((await secretary.refusal(national.getFullRosterBook, asked)).code).toBe('AGREEMENT_NEEDED')
   const { id } = await recordOf('岩温')
-  const looks = await home.inside((ctx) =>
+  const looks = await testApp.inside((ctx) =>
     ctx.query(sql`select purpose from platform.audit where subject_id = ${id} and operation = ${national.getFullRosterBook.id}`),
   )
   expect(looks).toEqual([{ purpose: '报全国系统' }])

@@ -1,7 +1,7 @@
 import * as national from '#contract/membership/national'
 import * as contract from '#contract/membership/statistics'
 import { excel, fileName, handlePaper } from '#modules/portal/papers'
-import { done, handle, type Handled, handleReading, type Services } from '#platform'
+import { done, handle, type RouteHandler, handleReading, type Services } from '#platform'
 import * as compare from './compare.ts'
 import { askCount, lock } from './lock.ts'
 import { titleOf, writeExcel, writePdf } from './documents.ts'
@@ -11,7 +11,7 @@ import { getYear, listNames, notCounted } from './year.ts'
 /** Each may take a second or more. */
 const large = { atOnce: 2, mostWaiting: 40 }
 
-export const routes = (services: Services): Handled[] => [
+export const routes = (services: Services): RouteHandler[] => [
   handle(contract.getStatistics, (ctx, { node, params }) => getYear(ctx, node, params.year), large),
   handle(
     contract.countStatistics,

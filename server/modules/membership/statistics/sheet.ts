@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { type NationalItem, nationalItems, type putRosterSheet } from '#contract/membership/national'
 import type { BodyOf, Operation, ReturnsOf } from '#contract/operation'
 import { agreedIfLarge, type Column, excel, fileName, workbook } from '#modules/portal/papers'
-import { cannot, type Context, DomainError, mustAgree, type Node, type Sentence, type Services } from '#platform'
+import { domainError, type Context, DomainError, requireApproval, type Node, type LocalizedText, type Services } from '#platform'
 import { dayOf, maskIdentity } from '#rules'
 import { days, namesOf, numberAmiss, readSheet, type SheetRow, shown, type Values } from './cells.ts'
 import {
@@ -44,7 +44,7 @@ export async function readBook(ctx: Context, services: Services, operation: Oper
   const rows = files.length
   if (isFull) {
     const purpose = ctx.caller.purpose ?? ''
-    await mustAgree(ctx, services, {
+    await requireApproval(ctx, services, {
       operation,
       needs: 'agree:export',
       node,
@@ -73,7 +73,7 @@ export async function readBook(ctx: Context, services: Services, operation: Oper
 
 type Verdict = ReturnsOf<typeof putRosterSheet>['verdicts'][number]
 
-const refused = ({ zh, en }: Sentence) => cannot('INVALID', zh, en)
+const refused = ({ zh, en }: LocalizedText) => domainError('INVALID', zh, en)
 const blank = Object.fromEntries(nationalItems.map((item) => [item, ''])) as Values
 
 async function add(ctx: Context, services: Services, branch: Branch | undefined, row: SheetRow, { alike }: Match): Promise<Verdict> {
@@ -107,7 +107,7 @@ async function change(ctx: Context, services: Services, file: MemberFile, row: S
   const values = { ...file.values, ...Object.fromEntries(taken.map((item) => [item, row.values[item]])) }
   if (taken.length > 0) await writeFile(ctx, services, file.branch.id, file.id, values, file.version)
   const kept = namesOf(differing.filter((item) => !taken.includes(item)))
-  const say = (language: keyof Sentence, rest: string) =>
+  const say = (language: keyof LocalizedText, rest: string) =>
     [
       ...taken.map(
         (item) =>

@@ -6,21 +6,21 @@ import type { BodyIn } from '#contract/operation'
 import { putChange } from '#contract/directory/organisations'
 import { countStatistics, getStatistics, getStatisticsPaper, listCounted, lockStatistics } from '#contract/membership/statistics'
 import { listMyTasks } from '#contract/portal/tasks'
-import { openTestHouse, type OpenTestHouse, type Person, type Planted } from '#test-app'
+import { createTestApp, type TestApp, type Person, type TestOrganisation } from '#test-app'
 import { changeStanding, type Decision } from '#modules/directory/members'
-import { doPortion, setClock, sql } from '#platform'
+import { runJobBatch, setClock, sql } from '#platform'
 import { ageVectors, yearVectors } from '#rules/vectors'
 import { apply, goOn, takeAdmissionStep } from '../../../test/admission.ts'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { memberBody } from '../../../test/membership.ts'
 import { readPdf } from '../../../test/pdf.ts'
 import { balanceOf, cellsIn, lockYear, namesIn } from '../../../test/statistics.ts'
 import { smallTree } from '../../../test/tree.ts'
 import { countJob } from './lock.ts'
 
-const town = (name: string, ...branches: string[]): Planted[] => [
+const town = (name: string, ...branches: string[]): TestOrganisation[] => [
   { name, kind: 'GRASSROOTS_COMMITTEE', above: '甲县委', county: '532530' },
-  ...branches.map((branch): Planted => ({ name: branch, kind: 'BRANCH', above: name, county: '532530' })),
+  ...branches.map((branch): TestOrganisation => ({ name: branch, kind: 'BRANCH', above: name, county: '532530' })),
 ]
 const tree = [
   ...smallTree,
@@ -31,42 +31,45 @@ const tree = [
   ...town('北镇', '北一'),
 ]
 
-let home: OpenTestHouse
+let testApp: TestApp
 let admin: Person
 let department: Person
 
 beforeAll(async () => {
-  home = await openTestHouse(tree)
-  admin = await home.signIn('COMMITTEE_ADMIN', '省委', { name: '周丽萍' })
-  department = await home.signIn('ORG_DEPARTMENT', '省委', { name: '何部长' })
+  testApp = await createTestApp(tree)
+  admin = await testApp.signIn('COMMITTEE_ADMIN', '省委', { name: '周丽萍' })
+  department = await testApp.signIn('ORG_DEPARTMENT', '省委', { name: '何部长' })
 })
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
-const at = (name: string, year: number) => ({ organisationId: home.node(name).id, year })
-const balance = (name: string, year: number) => balanceOf(admin, home.node(name), year)
-const names = (name: string, year: number, cell: string) => namesIn(admin, home.node(name), year, cell)
+const at = (name: string, year: number) => ({ organisationId: testApp.node(name).id, year })
+const balance = (name: string, year: number) => balanceOf(admin, testApp.node(name), year)
+const names = (name: string, year: number, cell: string) => namesIn(admin, testApp.node(name), year, cell)
 const paper = async (name: string, year: number) => (await admin.call(getStatisticsPaper, { params: at(name, year) })) as Buffer
 
 async function enter(branch: string, name: string, more: Partial<BodyIn<typeof putMember>> = {}): Promise<string> {
   const memberId = randomUUID()
   const body = memberBody({ name, branchSince: '2020-01-01', joinedOn: '2019-07-01', fullMemberOn: '2020-07-01', ...more })
-  await admin.call(putMember, { params: { organisationId: home.node(branch).id, memberId }, body })
+  await admin.call(putMember, { params: { organisationId: testApp.node(branch).id, memberId }, body })
   return memberId
 }
 const activist = { stage: 'ACTIVIST', membership: 'NONE', joinedOn: null, fullMemberOn: null } as const
 
 const decide = (memberId: string, kind: Decision['kind'], on: string) =>
-  home.inside((ctx) => changeStanding(ctx, home.house.services, '532530', memberId, { kind, on, paper: '' }))
+  testApp.inside((ctx) => changeStanding(ctx, testApp.app.services, '532530', memberId, { kind, on, paper: '' }))
 
 const move = (memberId: string, to: string, since: string) =>
-  admin.call(transferMember, { params: { organisationId: home.node('甲县委').id, memberId }, body: { branchId: home.node(to).id, since } })
+  admin.call(transferMember, {
+    params: { organisationId: testApp.node('甲县委').id, memberId },
+    body: { branchId: testApp.node(to).id, since },
+  })
 
 async function reorganise(name: string, day: string, change: BodyIn<typeof putChange>['change']): Promise<void> {
-  const params = { organisationId: home.node(name).id, changeId: randomUUID() }
-  await agreed(department, () =>
+  const params = { organisationId: testApp.node(name).id, changeId: randomUUID() }
+  await withApproval(department, () =>
     admin.call(putChange, { params, body: { documentNo: `${name}${day}`, decidedOn: day, effectiveOn: day, change } }),
   )
-  await home.catchUp()
+  await testApp.catchUp()
 }
 
 test.each(yearVectors.map((vector, n) => ({ ...vector, branch: `算例${n}` })))('on paper: $says', async ({ branch, ...vector }) => {
@@ -81,7 +84,7 @@ test.each(yearVectors.map((vector, n) => ({ ...vector, branch: `算例${n}` })))
   const isAmiss = vector.says.includes('原因不明')
   // An affiliation ends behind the ledger's back: the check is a real one.
   const ends = (day: string | null) =>
-    home.inside((ctx) => ctx.query(sql`update members.affiliation set valid_to = ${day} where member_id = ${old[0]}`))
+    testApp.inside((ctx) => ctx.query(sql`update members.affiliation set valid_to = ${day} where member_id = ${old[0]}`))
   if (isAmiss) await ends('2025-03-01')
   expect(readPdf(await paper(branch, 2025)).text).toContain(vector.says)
   expect(await names(branch, 2025, 'unexplained.FEWER')).toEqual(isAmiss ? ['老党员'] : [])
@@ -107,8 +110,8 @@ test('moves inside cancel out, a merged branch stays in its years, and a branch 
   await enter('东一', '积极分子', activist)
   await move(goes, '东二', '2025-02-01')
   await decide(twins[0] ?? '', 'DIED', '2025-03-01')
-  await reorganise('东二', '2025-06-01', { kind: 'MERGE', into: home.node('东一').id })
-  await reorganise('东三', '2025-09-01', { kind: 'MOVE', newParentId: home.node('西镇').id })
+  await reorganise('东二', '2025-06-01', { kind: 'MERGE', into: testApp.node('东一').id })
+  await reorganise('东三', '2025-09-01', { kind: 'MOVE', newParentId: testApp.node('西镇').id })
 
   expect(await balance('东镇', 2025)).toMatchObject({
     beginning: 4,
@@ -128,11 +131,11 @@ test('moves inside cancel out, a merged branch stays in its years, and a branch 
   expect(await names('东镇', 2025, 'stage.ACTIVIST')).toEqual(['积极分子'])
 
   // The old superior counts by the tree of that day, and learns nothing of the branch since.
-  const east = await home.signIn('COMMITTEE_ADMIN', '东镇')
+  const east = await testApp.signIn('COMMITTEE_ADMIN', '东镇')
   await enter('东三', '后来的', { branchSince: '2025-10-01' })
-  await lockYear(east, home.node('东镇'), 2025)
-  expect((await namesIn(east, home.node('东镇'), 2024, 'members', 1)).toSorted()).toEqual(['整建制的', '李明', '李明', '走的'])
-  expect(await namesIn(east, home.node('东镇'), 2025, 'change.REGISTERED')).toEqual([])
+  await lockYear(east, testApp.node('东镇'), 2025)
+  expect((await namesIn(east, testApp.node('东镇'), 2024, 'members', 1)).toSorted()).toEqual(['整建制的', '李明', '李明', '走的'])
+  expect(await namesIn(east, testApp.node('东镇'), 2025, 'change.REGISTERED')).toEqual([])
   expect((await east.refusal(listCounted, { params: at('东三', 2025) })).status).toBe(404)
   const { figures } = await east.call(getStatistics, { params: at('东镇', 2025) })
   for (const { cell, count, before } of figures?.tables.flatMap(({ rows }) => rows).filter((row) => row.count + row.before > 0) ?? [])
@@ -140,22 +143,22 @@ test('moves inside cancel out, a merged branch stays in its years, and a branch 
 })
 
 test('who wants to join is counted at the stage of 31 December, by the days on the papers', async () => {
-  const [branch, committee] = [home.node('申请'), home.node('算例镇')]
-  const secretary = await home.signIn('BRANCH_SECRETARY', branch)
+  const [branch, committee] = [testApp.node('申请'), testApp.node('算例镇')]
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
   const hands = {
-    house: home.house,
+    app: testApp.app,
     branch,
     committee,
     secretary,
     recorder: secretary,
-    admin: await home.signIn('COMMITTEE_ADMIN', committee),
+    admin: await testApp.signIn('COMMITTEE_ADMIN', committee),
   }
   const { id } = await apply(hands, '按材料的', '2024-12-20')
   await goOn(hands, id, 5, '2025-07-01')
   const params = { organisationId: branch.id, memberId: randomUUID() }
   const body = memberBody({ ...activist, name: '手改的', stage: 'APPLICANT', branchSince: '2025-01-01' })
   await admin.call(putMember, { params, body })
-  await agreed(department, () => admin.call(putStanding, { params, body: { stage: 'ACTIVIST', reason: '录错了' } }))
+  await withApproval(department, () => admin.call(putStanding, { params, body: { stage: 'ACTIVIST', reason: '录错了' } }))
   await decide(await enter('申请', '去世的', { ...activist, branchSince: '2025-01-01' }), 'DIED', '2026-01-01')
   const staged = (year: number) => Promise.all(['APPLICANT', 'ACTIVIST'].map((stage) => names('申请', year, `stage.${stage}`)))
   expect(await staged(2024)).toEqual([['按材料的'], []])
@@ -167,11 +170,11 @@ test('who wants to join is counted at the stage of 31 December, by the days on t
 
 test('a locked year never changes; what is written down later is reported late in the next', async () => {
   const [dies, moves, young] = [await enter('南一', '去世的'), await enter('南一', '转走的'), await enter('南二', '新党员', activist)]
-  const secretary = await home.signIn('BRANCH_SECRETARY', '南一')
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', '南一')
   expect((await secretary.refusal(lockStatistics, { params: at('南一', 2024), body: {} })).status).toBe(403)
   const thisYear = new Date(Date.now() + 8 * 3_600_000).getUTCFullYear()
   expect((await admin.refusal(lockStatistics, { params: at('南镇', thisYear), body: {} })).title).toContain('还没有过完')
-  await lockYear(admin, home.node('南镇'), 2024)
+  await lockYear(admin, testApp.node('南镇'), 2024)
   const [printed, before] = [await paper('南镇', 2024), await admin.call(getStatistics, { params: at('南镇', 2024) })]
   expect(before).toMatchObject({ state: 'LOCKED', locked: { byName: '周丽萍' }, figures: { end: 2 } })
 
@@ -180,13 +183,13 @@ test('a locked year never changes; what is written down later is reported late i
   await move(moves, '甲村党支部', '2024-12-28')
   await enter('南二', '漏登的', { branchSince: '2021-01-01' })
   await enter('乙村党支部', '随支部来的')
-  await reorganise('乙村党支部', '2024-11-01', { kind: 'MOVE', newParentId: home.node('南镇').id })
+  await reorganise('乙村党支部', '2024-11-01', { kind: 'MOVE', newParentId: testApp.node('南镇').id })
   await reorganise('南镇', '2024-06-01', { kind: 'RENAME', name: '新南镇党委', shortName: '新南镇' })
-  await lockYear(department, home.node('南镇'), 2024)
+  await lockYear(department, testApp.node('南镇'), 2024)
 
   expect(await admin.call(getStatistics, { params: at('南镇', 2024) })).toEqual(before)
   expect((await paper('南镇', 2024)).equals(printed)).toBe(true)
-  expect(await namesIn(secretary, home.node('南一'), 2024, 'members')).toEqual(['去世的', '转走的'])
+  expect(await namesIn(secretary, testApp.node('南一'), 2024, 'members')).toEqual(['去世的', '转走的'])
   const next = await balance('南镇', 2025)
   expect(next).toMatchObject({ beginning: 2, changes: 1, end: 3, unexplained: 0 })
   expect(next.reasons).toEqual({ BRANCH_IN: 1, 'late.REGISTERED': 1, 'late.ADMITTED': 1, 'late.MOVED_OUT': -1, 'late.DIED': -1 })
@@ -203,9 +206,9 @@ test('a locked year never changes; what is written down later is reported late i
 
 test('a locked year stays as it is when the day of somebody’s coming is put right', async () => {
   const body = memberBody({ name: '改日期的', branchSince: '2024-03-01' })
-  const params = { organisationId: home.node('北一').id, memberId: randomUUID() }
+  const params = { organisationId: testApp.node('北一').id, memberId: randomUUID() }
   await admin.call(putMember, { params, body })
-  await lockYear(admin, home.node('北镇'), 2024)
+  await lockYear(admin, testApp.node('北镇'), 2024)
   const read = async () => [
     await admin.call(getStatistics, { params: at('北镇', 2024) }),
     await admin.call(listCounted, { params: at('北镇', 2024), query: { cell: 'change.REGISTERED' } }),
@@ -220,27 +223,27 @@ test('a locked year stays as it is when the day of somebody’s coming is put ri
 test('a province is counted and locked by a job, county by county, to the same figures', async () => {
   await enter('丙村党支部', '外县的')
   const memberId = await enter('甲村党支部', '跨县的')
-  const body = { branchId: home.node('丙村党支部').id, since: '2025-04-01' }
-  await admin.call(transferMember, { params: { organisationId: home.node('省委').id, memberId }, body })
+  const body = { branchId: testApp.node('丙村党支部').id, since: '2025-04-01' }
+  await admin.call(transferMember, { params: { organisationId: testApp.node('省委').id, memberId }, body })
   expect(await names('甲县委', 2025, 'change.MOVED_OUT')).toEqual(['跨县的'])
   const params = at('省委', 2025)
   const atOnce = await admin.call(getStatistics, { params })
   expect(atOnce.figures?.unexplained).toEqual([])
   const grow = (by: number) =>
-    home.inside((ctx) => ctx.query(sql`update members.tally set all_members = all_members + ${by} where county = '530602'`))
-  const portion = () => doPortion(home.house.jobsPool, countJob, params)
+    testApp.inside((ctx) => ctx.query(sql`update members.tally set all_members = all_members + ${by} where county = '530602'`))
+  const portion = () => runJobBatch(testApp.app.jobsPool, countJob, params)
   await grow(60_000)
   expect((await admin.refusal(getStatisticsPaper, { params })).title).toContain('请先汇总')
   await admin.call(countStatistics, { params, body: {} })
   await portion()
   expect(await admin.call(getStatistics, { params })).toMatchObject({ counting: { done: 1, total: 3 }, figures: null })
-  await lockYear(admin, home.node('省委'), 2025)
+  await lockYear(admin, testApp.node('省委'), 2025)
   expect((await admin.call(getStatistics, { params: at('乙镇党委', 2025) })).state).toBe('LOCKED')
   expect((await admin.call(getStatistics, { params: at('甲镇党委', 2025) })).state).toBe('LOCKING')
   while ((await portion()) === 'again');
   await enter('西一', '锁定后补的')
   expect(await admin.call(getStatistics, { params })).toMatchObject({ state: 'LOCKED', figures: atOnce.figures })
-  expect(await namesIn(admin, home.node('省委'), 2025, 'members', 20)).toHaveLength(atOnce.figures?.end ?? 0)
+  expect(await namesIn(admin, testApp.node('省委'), 2025, 'members', 20)).toHaveLength(atOnce.figures?.end ?? 0)
   await grow(-60_000)
   expect((await admin.call(getStatistics, { params })).figures).toEqual(atOnce.figures)
 })
@@ -249,12 +252,12 @@ test('in January the committee has it on 今天, until it is locked', async () =
   const year = new Date().getFullYear() + 1
   const tasks = async (day: string) => {
     setClock(new Date(`${year + 1}-${day}T09:00:00+08:00`))
-    const committee = await home.signIn('COMMITTEE_ADMIN', '西镇')
+    const committee = await testApp.signIn('COMMITTEE_ADMIN', '西镇')
     return { committee, items: (await committee.call(listMyTasks)).items.filter(({ kind }) => kind === 'statistics.lock') }
   }
   expect((await tasks('02-01')).items).toEqual([])
   const { committee, items } = await tasks('01-04')
   expect(items).toMatchObject([{ title: { zh: `锁定${year}年党内统计` }, due: `${year + 1}-01-31` }])
-  await lockYear(committee, home.node('西镇'), year)
+  await lockYear(committee, testApp.node('西镇'), year)
   expect((await tasks('01-05')).items).toEqual([])
 })

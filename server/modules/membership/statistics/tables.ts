@@ -1,6 +1,6 @@
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   { table: 'statistics.closed', placement: 'distributed', by: 'county', open: 'organisations, and the name of who locked their year' },
   { table: 'statistics.person', placement: 'distributed', by: 'county' },
   { table: 'statistics.count', placement: 'distributed', by: 'county', open: 'no persons' },

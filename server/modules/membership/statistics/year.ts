@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type { listCounted, Statistics } from '#contract/membership/statistics'
-import { cannot, type Context, type Node, Scope, sql, wrong, wrongCursor } from '#platform'
+import { domainError, type Context, type Node, Scope, sql, validationError, invalidCursor } from '#platform'
 import { dayOf, lockBy, yearEnd } from '#rules'
 import { figuresOf, type Sums } from './figures.ts'
 import { around, linesOf, placesAt, treeAt } from './lines.ts'
@@ -14,7 +14,8 @@ const mostAtOnce = 50_000
 
 /** @throws DomainError DATES_DISAGREE */
 export function refuseFuture(ctx: Context, year: number): void {
-  if (dayOf(ctx.now) <= yearEnd(year - 1)) throw wrong('DATES_DISAGREE', 'path.year', '这一年还没有开始', 'this year has not begun')
+  if (dayOf(ctx.now) <= yearEnd(year - 1))
+    throw validationError('DATES_DISAGREE', 'path.year', '这一年还没有开始', 'this year has not begun')
 }
 
 export async function isLarge(ctx: Context, node: Node): Promise<boolean> {
@@ -87,7 +88,7 @@ export async function getYear(ctx: Context, node: Node, year: number): Promise<Y
   return { year, name: then?.name ?? node.name, state, lockBy: lockBy(year, node.county), locked, counting, figures }
 }
 
-export const notCounted = () => cannot('WRONG_STATE', '还没有汇总完，请先汇总。', 'It is not counted yet. Count it first.')
+export const notCounted = () => domainError('WRONG_STATE', '还没有汇总完，请先汇总。', 'It is not counted yet. Count it first.')
 
 /** Where the lines of a cell are looked for: everywhere at once, or in the counties that have some, one after the other. */
 async function placesOf(ctx: Context, node: Node, year: number, cell: string): Promise<(string | null)[]> {
@@ -103,7 +104,7 @@ type Names = ReturnsOf<typeof listCounted>
 export async function listNames(ctx: Context, node: Node, year: number, query: QueryOf<typeof listCounted>): Promise<Names> {
   refuseFuture(ctx, year)
   const { cell, limit, cursor = '0~0' } = query
-  if (!/^\d{1,3}~\d{1,7}$/.test(cursor)) throw wrongCursor()
+  if (!/^\d{1,3}~\d{1,7}$/.test(cursor)) throw invalidCursor()
   const [place = 0, from = 0] = cursor.split('~').map(Number)
   const places = await placesOf(ctx, node, year, cell)
   const county = places[place]

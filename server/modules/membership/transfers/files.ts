@@ -1,11 +1,22 @@
 /** Between provinces that trust each other's root key, letter and receipt also go as signed files, and nothing is typed twice. */
 import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
-import { openWithPast, readAt, refuseAmiss, take, type Whole } from '#modules/core/cases'
+import { openWithPast, readAt, refuseAmiss, take, type CaseDetail } from '#modules/core/cases'
 import { Day, line } from '#contract/schemas'
 import { openSigned, signFile } from '#modules/party-life/floating'
 import { introduced } from '#modules/directory/members'
-import { cannot, type Context, findHeader, hashOf, idOf, inTurn, type Node, type Services, sql, wrong } from '#platform'
+import {
+  domainError,
+  type Context,
+  findHeader,
+  hashOf,
+  idOf,
+  advisoryLock,
+  type Node,
+  type Services,
+  sql,
+  validationError,
+} from '#platform'
 import { type Member, type Person, stateOf } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { dayOf } from '#rules'
@@ -41,7 +52,7 @@ async function openTrusted<Content extends { madeOn: string }>(ctx: Context, fil
   const opened = await openSigned(ctx, file, type, shape)
   const { name, withdrawnAsOf } = opened.partner
   if (withdrawnAsOf === null || new Date(withdrawnAsOf) > ctx.now) return opened
-  throw wrong(
+  throw validationError(
     'EXCHANGE_UNTRUSTED',
     'body.file',
     `${name}的这把密钥已经停用，没有导入。请对方用新的密钥重签，或凭纸质件登记。`,
@@ -49,7 +60,7 @@ async function openTrusted<Content extends { madeOn: string }>(ctx: Context, fil
   )
 }
 
-async function letterOf(ctx: Context, { secrets }: Services, whole: Whole): Promise<z.output<typeof Letter>> {
+async function letterOf(ctx: Context, { secrets }: Services, whole: CaseDetail): Promise<z.output<typeof Letter>> {
   const { member } = await mustStand(ctx, whole)
   const { identitySealed, phoneSealed, identityMasked: _masked, ...record } = await introduced(ctx, whole.county, member.memberId)
   ctx.audit({ operation: 'transfers.getTransferFile', county: whole.county, subjectId: member.memberId, rows: 1 })
@@ -71,7 +82,7 @@ export async function fileOf(ctx: Context, services: Services, node: Node, caseI
   }
   const arrival = procedure === 'transfer-in' && reader.sides.includes('receiver') ? rows.find(({ step }) => step === 'arrive') : undefined
   if (arrival === undefined)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '签名文件只有两种：开往外省、还有效的介绍信，和外省党员报到后的回执，都由经办的党委下载。',
       'There is a signed file of a valid letter to another province, and of the receipt once somebody from there has arrived; their committee takes it.',
@@ -85,7 +96,7 @@ async function takeLetter(ctx: Context, services: Services, node: Node, file: st
   const { partner, content } = await openTrusted(ctx, file, types.letter, Letter)
   const { madeOn: _madeOn, addressee, name, identityNumber, phone, gender, bornOn, fullMemberOn, ...rest } = content
   const id = idOf(hashOf([node.id, partner.kid, content.letterNo, content.issuedOn]))
-  await inTurn(ctx, `transfer ${id}`)
+  await advisoryLock(ctx, `transfer ${id}`)
   if ((await ctx.find(sql`select from transfers.transfer where county = ${node.county} and id = ${id}`)) !== undefined) return id
   const said = { ...rest, person: { name, identityNumber, phone }, ...(fullMemberOn !== null && { fullMemberOn }) }
   const defined = findProcedure('transfer-in')
@@ -111,7 +122,7 @@ async function takeReceipt(ctx: Context, services: Services, node: Node, file: s
   const isItsLetter = read?.whole.rows.some(({ answers }) => answers['letterNo'] === letterNo) === true
   const { member, province } = read?.whole.life.answers ?? {}
   if (read === undefined || !isItsLetter || (member as Member).name !== name || province !== partner.area)
-    throw wrong(
+    throw validationError(
       'NOT_FOUND',
       'body.file',
       `${node.name}没有为${name}向${partner.name}开过${letterNo}号介绍信，请向对方核对。`,
@@ -127,6 +138,10 @@ async function takeReceipt(ctx: Context, services: Services, node: Node, file: s
 /** @returns the case that it has opened or ended @throws DomainError KIND_NOT_APPLICABLE for anybody but the committee itself */
 export function takeFile(ctx: Context, services: Services, node: Node, file: string): Promise<string> {
   if (ctx.post.node.id !== node.id)
-    throw cannot('KIND_NOT_APPLICABLE', `这个文件请交给${node.name}自己导入。`, `Give this file to ${node.name}; it takes it in itself.`)
+    throw domainError(
+      'KIND_NOT_APPLICABLE',
+      `这个文件请交给${node.name}自己导入。`,
+      `Give this file to ${node.name}; it takes it in itself.`,
+    )
   return (findHeader(file.trim())?.typ === types.receipt ? takeReceipt : takeLetter)(ctx, services, mustBeCommittee(node), file)
 }

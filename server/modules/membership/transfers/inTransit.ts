@@ -4,7 +4,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import type { listTransfers } from '#contract/membership/transfers'
 import { nameOf } from '#modules/directory/organisations'
-import { type Context, type Node, Scope, type Sentence, type Services, sql, type Task } from '#platform'
+import { type Context, type Node, Scope, type LocalizedText, type Services, sql, type Task } from '#platform'
 import { type Answers, isChosen } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { dayOf, daysFrom } from '#rules'
@@ -36,7 +36,7 @@ interface Row {
   at: string
 }
 
-function whyStuck({ state, due, stuckOn }: Row, validUntil: string | null, today: string): Sentence | null {
+function whyStuck({ state, due, stuckOn }: Row, validUntil: string | null, today: string): LocalizedText | null {
   if (stuckOn === null || stuckOn > today) return null
   if (state === 'EXPIRED')
     return { zh: '信已过期：请联系本人，重开或收回。', en: 'Expired: ask the member, then issue it anew or take it back.' }

@@ -1,8 +1,8 @@
 /** A member comes from another province or the army. They are known by their identity number, never by name and birthday. */
 import { randomUUID } from 'node:crypto'
-import { type Consequences, transfersMembers } from '#modules/core/cases'
+import { type StepHooks, transfersMembers } from '#modules/core/cases'
 import { atBranch, refuseTaken, transferIn } from '#modules/directory/members'
-import { type Context, hashOf, inTurn, type Node, type Services, sql, wrong } from '#platform'
+import { type Context, hashOf, advisoryLock, type Node, type Services, sql, validationError } from '#platform'
 import { type Answers, type Person, stateOf } from '#procedures'
 import { dated, dayOf, endOfMonth, letterValidity, receiptBy } from '#rules'
 
@@ -28,7 +28,7 @@ export async function readLetter(ctx: Context, services: Services, committee: No
   const { day } = letterValidity({ issuedOn: textOf(said, 'issuedOn'), from: committee.county, to: null, wanted: Number(said['days']) })
   if (day < dayOf(ctx.now)) {
     const { zh, en } = dated(day)
-    throw wrong(
+    throw validationError(
       'WRONG_STATE',
       'body.answers.issuedOn',
       `这封介绍信有效期到${zh}，已经过期，不能接收。组织关系还在原党委，请本人联系原党委重开。`,
@@ -37,16 +37,16 @@ export async function readLetter(ctx: Context, services: Services, committee: No
   }
   const bornOn = textOf(said, 'bornOn') || identityNumber.slice(6, 14).replace(/(\d{4})(\d\d)/, '$1-$2-')
   if (textOf(said, 'joinedOn') <= bornOn)
-    throw wrong(
+    throw validationError(
       'DATES_DISAGREE',
       'body.answers.joinedOn',
       '入党日期应晚于出生日期，请核对。',
       'The day of joining must be after birth; check it.',
     )
   const hash = hashOfLetter(said)
-  await inTurn(ctx, `letter ${hash.toString('hex')}`)
+  await advisoryLock(ctx, `letter ${hash.toString('hex')}`)
   if ((await ctx.find(sql`select from transfers.transfer where letter_hash = ${hash}`)) !== undefined)
-    throw wrong(
+    throw validationError(
       'WRONG_STATE',
       'body.answers.letterNo',
       '这封介绍信已经登记过，一封信只能用一次。',
@@ -58,7 +58,7 @@ export async function readLetter(ctx: Context, services: Services, committee: No
   return { gender, bornOn, validUntil: day, duesUntil: endOfMonth(textOf(said, 'duesUntil')) }
 }
 
-export const ofComing: Partial<Consequences> = {
+export const ofComing: Partial<StepHooks> = {
   isOffered: (_ctx, at) => Promise.resolve(transfersMembers(at)),
   opens: (ctx, services, { organisation }, said) => readLetter(ctx, services, mustBeCommittee(organisation), said),
   brings(ctx, whole, step) {

@@ -1,5 +1,5 @@
 /** Transfers 组织关系转接: what follows from the three procedures in procedures/membership/transfer*.ts (domain.md §1.4). */
-import { consequences } from '#modules/core/cases'
+import { stepHooks } from '#modules/core/cases'
 import * as contract from '#contract/membership/transfers'
 import { handle, handleReading, type Module } from '#platform'
 import { ofComing } from './inbound.ts'
@@ -27,9 +27,9 @@ export const transfers: Module = {
     handle(contract.importTransferFile, async (ctx, { node, body }) => ({ caseId: await takeFile(ctx, services, node, body.file) })),
   ],
   provides() {
-    consequences.set('transfer', ofGoing)
-    consequences.set('transfer-in', ofComing)
-    consequences.set('transfer-whole', ofWhole)
+    stepHooks.set('transfer', ofGoing)
+    stepHooks.set('transfer-in', ofComing)
+    stepHooks.set('transfer-whole', ofWhole)
   },
   projections: [followOthers],
   jobs: (services) => [look(services)],

@@ -1,8 +1,8 @@
 /** A whole organisation comes under another committee: a change of the tree, for which the case has gathered three hands. */
-import { type Consequences, transfersMembers } from '#modules/core/cases'
+import { type StepHooks, transfersMembers } from '#modules/core/cases'
 import { atBranch, rostersWithin } from '#modules/directory/members'
-import { carryOutChange, previewChange, superiorsOf, trailOf } from '#modules/directory/organisations'
-import { cannot, type Context, type Node, Scope, wrong } from '#platform'
+import { carryOutChange, previewChange, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
+import { domainError, type Context, type Node, Scope, validationError } from '#platform'
 import type { Answers } from '#procedures'
 import { dayOf } from '#rules'
 import { chosenOf, keepRow, mustBeCommittee, ownerOf, textOf } from './row.ts'
@@ -15,7 +15,7 @@ const longestNumber = 60
 async function movingOf(ctx: Context, sender: Node, answers: Answers): Promise<Node> {
   const moving = await chosenOf(ctx, answers, 'moving')
   if (moving !== undefined && moving.id !== sender.id && moving.path.startsWith(sender.path) && moving.kind !== 'GROUP') return moving
-  throw wrong(
+  throw validationError(
     'INVALID',
     'body.answers.moving',
     `请选择${sender.name}下属的党支部、党总支或党委。`,
@@ -25,7 +25,7 @@ async function movingOf(ctx: Context, sender: Node, answers: Answers): Promise<N
 
 /** The tree is changed by whoever stands above both ends, and nobody in the case does. */
 async function aboveBoth<T>(ctx: Context, moving: Node, work: (above: Context) => Promise<T>): Promise<T> {
-  const [province = moving] = trailOf(moving.path, await superiorsOf(ctx, [moving.path]))
+  const [province = moving] = ancestorsOf(moving.path, await superiorsOf(ctx, [moving.path]))
   return atBranch(ctx, province, work)
 }
 
@@ -35,15 +35,20 @@ async function documentOf(ctx: Context, answers: Answers, decidedOn: string) {
   return { documentNo: textOf(answers, 'documentNo'), decidedOn, effectiveOn: dayOf(ctx.now), note: '整建制转接', change }
 }
 
-export const ofWhole: Partial<Consequences> = {
+export const ofWhole: Partial<StepHooks> = {
   isOffered: (_ctx, at) => Promise.resolve(transfersMembers(at)),
   async opens(ctx, _services, { organisation, on }, said) {
     const moving = await movingOf(ctx, mustBeCommittee(organisation), said)
     if (textOf(said, 'documentNo').length > longestNumber)
-      throw wrong('INVALID', 'body.answers.documentNo', '只写文号，如“金党发〔2026〕7号”。', 'Give the number of the document alone.')
+      throw validationError(
+        'INVALID',
+        'body.answers.documentNo',
+        '只写文号，如“金党发〔2026〕7号”。',
+        'Give the number of the document alone.',
+      )
     const document = await documentOf(ctx, said, on)
     const [blocker] = (await aboveBoth(ctx, moving, (above) => previewChange(above, moving, document))).blockers
-    if (blocker !== undefined) throw cannot('CHANGE_NOT_POSSIBLE', blocker.zh, blocker.en)
+    if (blocker !== undefined) throw domainError('CHANGE_NOT_POSSIBLE', blocker.zh, blocker.en)
     return {}
   },
   async brings(ctx, whole, step) {

@@ -1,9 +1,9 @@
 /** A member of the province goes elsewhere: what is on record comes into the letter, and with the arrival or the receipt the home changes. */
-import { committeeOf, type Consequences, type EntryRow, type Whole } from '#modules/core/cases'
+import { committeeOf, type StepHooks, type EntryRow, type CaseDetail } from '#modules/core/cases'
 import { paidUntil } from '#modules/membership/dues'
 import { atBranch, holdsMembers, introduced, type Known, memberOf, mustBeFreeToGo, transfer, transferOut } from '#modules/directory/members'
-import { findNode, getOrganisation, whoElse } from '#modules/directory/organisations'
-import { cannot, type Context, inTurn, type Node, type Services, sql, tell, wrong } from '#platform'
+import { findNode, getOrganisation, listAlternateApprovers } from '#modules/directory/organisations'
+import { domainError, type Context, advisoryLock, type Node, type Services, sql, notifyAll, validationError } from '#platform'
 import type { Answers } from '#procedures'
 import { lastReviewOf } from '#modules/party-life/reviews'
 import { addMonths, dated, dayOf, endOfMonth, letterValidity, yearsOld } from '#rules'
@@ -17,7 +17,7 @@ interface Standing {
 }
 
 /** Where the member stands now, or why the letter holds no more: the committee that wrote it answers for its own members only. */
-export async function standingOf(ctx: Context, whole: Whole): Promise<Standing | 'STANDING' | 'MOVED'> {
+export async function standingOf(ctx: Context, whole: CaseDetail): Promise<Standing | 'STANDING' | 'MOVED'> {
   const committee = await committeeOf(ctx, await ownerOf(ctx, whole))
   if (committee === undefined) return 'MOVED'
   const member = await atBranch(ctx, committee, (there) => memberOf(there, whole.county, memberIdOf(whole.life.answers) ?? ''))
@@ -27,13 +27,13 @@ export async function standingOf(ctx: Context, whole: Whole): Promise<Standing |
 }
 
 /** Whoever receives is not told what has happened. @throws DomainError WRONG_STATE */
-export async function mustStand(ctx: Context, whole: Whole): Promise<Standing> {
+export async function mustStand(ctx: Context, whole: CaseDetail): Promise<Standing> {
   const standing = await standingOf(ctx, whole)
   if (typeof standing !== 'string') {
     await mustBeFreeToGo(ctx, standing.committee, standing.member.memberId)
     return standing
   }
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     '这位党员的情况有变化，这次转接不能再办，请联系转出党委。',
     'Something has changed for this member, and this transfer cannot go on. Ask the sending committee.',
@@ -42,12 +42,12 @@ export async function mustStand(ctx: Context, whole: Whole): Promise<Standing> {
 
 /** The lock keeps two that are sent at once apart. @throws DomainError WRONG_STATE */
 async function refuseSecond(ctx: Context, memberId: string): Promise<void> {
-  await inTurn(ctx, `transfer ${memberId}`)
+  await advisoryLock(ctx, `transfer ${memberId}`)
   const other = await ctx.find(sql<{ end: string }>`
     select right(k.number, 4) as "end" from transfers.transfer t join cases.case k on k.county = t.county and k.id = t.id
     where t.member_id = ${memberId} and t.is_open`)
   if (other === undefined) return
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     `这位党员已经有一件转接在办（尾号${other.end}）。要改去向，请先撤回那一件。`,
     `A transfer of this member is under way (…${other.end}). To go elsewhere, call that one off first.`,
@@ -60,10 +60,10 @@ async function duesOnRecord(ctx: Context, branch: Node, memberId: string): Promi
   return month === null ? undefined : endOfMonth(`${month}-01`)
 }
 
-const issuesOf = ({ rows }: Whole): EntryRow[] => rows.filter(({ step }) => step === 'issue')
+const issuesOf = ({ rows }: CaseDetail): EntryRow[] => rows.filter(({ step }) => step === 'issue')
 
 /** What the letter says today. Its number is that of the case and its place among the letters of the case. */
-async function letterFor(ctx: Context, whole: Whole): Promise<Answers> {
+async function letterFor(ctx: Context, whole: CaseDetail): Promise<Answers> {
   const { county, number, life, rows } = whole
   const { committee, member, branch } = await mustStand(ctx, whole)
   const today = dayOf(ctx.now)
@@ -101,11 +101,11 @@ async function letterFor(ctx: Context, whole: Whole): Promise<Answers> {
 }
 
 /** @throws DomainError DATES_DISAGREE */
-function refuseBeforeLetter(whole: Whole, receivedOn: string): void {
+function refuseBeforeLetter(whole: CaseDetail, receivedOn: string): void {
   const first = issuesOf(whole)[0]?.on ?? ''
   if (receivedOn >= first) return
   const { zh, en } = dated(first)
-  throw wrong(
+  throw validationError(
     'DATES_DISAGREE',
     'body.answers.receivedOn',
     `介绍信${zh}才开出，请核对回执上的日期。`,
@@ -114,7 +114,7 @@ function refuseBeforeLetter(whole: Whole, receivedOn: string): void {
 }
 
 /** From today on: until now the sender has looked after them, whatever day a receipt bears. */
-async function changeHome(ctx: Context, services: Services, whole: Whole, arrives: boolean): Promise<void> {
+async function changeHome(ctx: Context, services: Services, whole: CaseDetail, arrives: boolean): Promise<void> {
   const { answers } = whole.life
   const { committee, member, branch } = await mustStand(ctx, whole)
   const move = { on: dayOf(ctx.now), paper: `组织关系介绍信${textOf(answers, 'letterNo')}`, settles: true } as const
@@ -124,14 +124,15 @@ async function changeHome(ctx: Context, services: Services, whole: Whole, arrive
     to === undefined
       ? await transferOut(ctx, services, branch, member.memberId, textOf(answers, 'addressee'), move)
       : (await transfer(ctx, branch, to, [member.memberId], move)) === 1
-  if (!hasMoved) throw cannot('WRONG_STATE', '这位党员刚刚换了支部，请再点一次。', 'This member has just changed their branch. Try again.')
+  if (!hasMoved)
+    throw domainError('WRONG_STATE', '这位党员刚刚换了支部，请再点一次。', 'This member has just changed their branch. Try again.')
   ctx.audit({ operation: 'members.transferMember', county: branch.county, subjectId: member.memberId, rows: 1 })
   ctx.after(() => services.forget())
   if (to === undefined) return
-  const senders = (await whoElse(ctx, committee, 'decide:case', { accounts: [] })).filter(
+  const senders = (await listAlternateApprovers(ctx, committee, 'decide:case', { accounts: [] })).filter(
     ({ organisationId }) => organisationId === committee.id,
   )
-  await tell(ctx, senders, {
+  await notifyAll(ctx, senders, {
     kind: 'transfers.receipt',
     title: { zh: `回执：${member.name}已到${to.name}报到`, en: `Receipt: ${member.name} has arrived at ${to.name}` },
     body: {
@@ -146,11 +147,11 @@ async function changeHome(ctx: Context, services: Services, whole: Whole, arrive
 
 const receipts: readonly string[] = ['receipt', 'lateReceipt']
 
-export const ofGoing: Partial<Consequences> = {
+export const ofGoing: Partial<StepHooks> = {
   isOffered: (_ctx, { kind }) => Promise.resolve(holdsMembers(kind)),
   async opens(ctx, _services, { organisation, atOffice }, said) {
     if (organisation === null || !holdsMembers(organisation.kind))
-      throw cannot(
+      throw domainError(
         'KIND_NOT_APPLICABLE',
         '转接从党员所在的支部提出，请先选到那个支部。',
         'A transfer begins at the member’s own branch; choose that first.',

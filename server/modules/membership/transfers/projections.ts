@@ -1,6 +1,6 @@
 /** What happens to a transfer on its way: the letter expires, the member dies or goes elsewhere, the branch that awaits them ends. */
 import { randomUUID } from 'node:crypto'
-import { moveByItself, readWhole, type Whole } from '#modules/core/cases'
+import { moveByItself, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { findNode, followMove } from '#modules/directory/organisations'
 import { addJob, type Context, type Job, type Projection, type Services, sql } from '#platform'
 import { stateOf } from '#procedures'
@@ -36,7 +36,7 @@ export const followOthers: Projection = {
 }
 
 /** The step that the machine owes this case, with what it brings. */
-async function owedIn(ctx: Context, whole: Whole): Promise<[step: string, brought?: Record<string, unknown>] | undefined> {
+async function owedIn(ctx: Context, whole: CaseDetail): Promise<[step: string, brought?: Record<string, unknown>] | undefined> {
   const { life, procedure, offices } = whole
   const standing = procedure === 'transfer' ? await standingOf(ctx, whole) : undefined
   if (typeof standing === 'string') return ['lapse', { lapsed: standing }]
@@ -54,7 +54,7 @@ async function owedIn(ctx: Context, whole: Whole): Promise<[step: string, brough
 }
 
 async function lookAt(ctx: Context, services: Services, { county, id }: { county: string; id: string }): Promise<void> {
-  const whole = await readWhole(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
+  const whole = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
   const until = travelling.includes(stateOf(whole.life)) ? textOf(whole.life.answers, 'validUntil') : ''
   const next = until === '' ? null : sql`greatest(${until}::date, platform.today()) + 1`
   await ctx.query(sql`update transfers.transfer set look_on = ${next} where county = ${county} and id = ${id}`)

@@ -1,7 +1,7 @@
 /** What all three kinds of transfer share: the row by which a case is found, and what stands in the way of taking somebody in. */
-import { transfersMembers, type Whole } from '#modules/core/cases'
+import { transfersMembers, type CaseDetail } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
-import { cannot, type Context, DomainError, type Node, put } from '#platform'
+import { domainError, type Context, DomainError, type Node, put } from '#platform'
 import { type Answers, dueHere, isChosen, isMember, remindDaysOf, stateOf } from '#procedures'
 import { addDays, dated, dayOf } from '#rules'
 
@@ -14,7 +14,7 @@ export const chosenOf = (ctx: Context, answers: Answers, key: string): Promise<N
 export const memberIdOf = (answers: Answers): string | null => (isMember(answers['member']) ? answers['member'].memberId : null)
 
 /** The organisation whose case it is. */
-export async function ownerOf(ctx: Context, { organisationId }: Whole): Promise<Node> {
+export async function ownerOf(ctx: Context, { organisationId }: CaseDetail): Promise<Node> {
   const node = organisationId === null ? undefined : await findNode(ctx, organisationId)
   if (node === undefined) throw new DomainError('NOT_FOUND')
   return node
@@ -26,7 +26,7 @@ export const travelling: readonly string[] = ['SENT', 'PLACING', 'ACCEPTED', 'AW
 export const stranded: readonly string[] = ['RETURNED', 'EXPIRED']
 
 /** Brings the row to what the case says. @param letterHash of a letter from outside */
-export async function keepRow(ctx: Context, whole: Whole, letterHash: Buffer | null = null): Promise<void> {
+export async function keepRow(ctx: Context, whole: CaseDetail, letterHash: Buffer | null = null): Promise<void> {
   const { county, id, defined, life, closedOn, procedure, rows, offices } = whole
   const state = stateOf(life)
   const { path } = await ownerOf(ctx, whole)
@@ -54,11 +54,11 @@ export async function keepRow(ctx: Context, whole: Whole, letterHash: Buffer | n
 }
 
 /** The night may not have looked at it yet. @throws DomainError WRONG_STATE */
-export function refuseExpired(ctx: Context, { life }: Whole): void {
+export function refuseExpired(ctx: Context, { life }: CaseDetail): void {
   const until = textOf(life.answers, 'validUntil')
   if (until >= dayOf(ctx.now)) return
   const { zh, en } = dated(until)
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     `介绍信有效期到${zh}，已经过期，请转出党委重开。`,
     `The letter was valid until ${en}. Ask the sending committee for a new one.`,
@@ -66,10 +66,10 @@ export function refuseExpired(ctx: Context, { life }: Whole): void {
 }
 
 /** The branch at which somebody is awaited. @throws DomainError WRONG_STATE when it has ended, or is another committee's by now */
-export async function awaitedAt(ctx: Context, { life, offices }: Whole): Promise<Node> {
+export async function awaitedAt(ctx: Context, { life, offices }: CaseDetail): Promise<Node> {
   const branch = await chosenOf(ctx, life.answers, 'newBranch')
   if (branch?.ended === false && branch.path.startsWith(offices.get('receiver')?.path ?? '-')) return branch
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     '接收支部已经撤销或调整，请接收党委点“改编别的支部”。',
     'The receiving branch has ended or was moved. Ask the receiving committee to choose another.',
@@ -79,5 +79,5 @@ export async function awaitedAt(ctx: Context, { life, offices }: Whole): Promise
 /** @throws DomainError KIND_NOT_APPLICABLE */
 export function mustBeCommittee(node: Node | null): Node {
   if (node !== null && transfersMembers(node)) return node
-  throw cannot('KIND_NOT_APPLICABLE', '这件事由基层党委办理，请交给上级党委。', 'A committee does this; please hand it to yours.')
+  throw domainError('KIND_NOT_APPLICABLE', '这件事由基层党委办理，请交给上级党委。', 'A committee does this; please hand it to yours.')
 }

@@ -1,5 +1,5 @@
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   { table: 'transfers.transfer', placement: 'distributed', by: 'county', open: 'ids only, read beside its case' },
 ]

@@ -13,26 +13,26 @@ import { putMyAssessment, putReview } from '#contract/party-life/reviews'
 import { listChoices } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
 import { getTransferFile, importTransferFile, listProposals, listTransfers } from '#contract/membership/transfers'
-import { type OpenTestHouse, openTestHouse, type Person, type Planted } from '#test-app'
+import { type TestApp, createTestApp, type Person, type TestOrganisation } from '#test-app'
 import { changeStanding } from '#modules/directory/members'
 import { setClock, sql } from '#platform'
 import type { Member } from '#procedures'
-import { addDays, addMonths, dayInWords, dayOf } from '#rules'
+import { addDays, addMonths, formatDay, dayOf } from '#rules'
 import { letterVectors, receiptVectors } from '#rules/vectors'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { assess, collect, nameClerks } from '../../../test/dues.ts'
 import { bound, shown } from '../../../test/floating.ts'
 import { memberBody } from '../../../test/membership.ts'
-import { doWhole } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/passTime.ts'
 import { readPdf } from '../../../test/pdf.ts'
 import * as drive from '../../../test/transfer.ts'
 import { smallTree } from '../../../test/tree.ts'
 
 const { acceptTransfer, approveTransfer, askTransfer, chosen, openAt, readCase, sayArrived, stepAt } = drive
-const branchOf = (name: string, above: string, county: string): Planted => ({ name, kind: 'BRANCH', above, county })
-const tree: Planted[] = [
+const branchOf = (name: string, above: string, county: string): TestOrganisation => ({ name, kind: 'BRANCH', above, county })
+const tree: TestOrganisation[] = [
   // Most village branches stand below a general branch, which decides nothing for them.
-  ...smallTree.flatMap((one): Planted[] =>
+  ...smallTree.flatMap((one): TestOrganisation[] =>
     one.name === '甲村党支部'
       ? [
           { ...one, name: '甲村党总支', kind: 'GENERAL_BRANCH' },
@@ -57,29 +57,29 @@ const posts = {
   second: ['ORG_DEPARTMENT', '省委', '段红'],
 } as const
 
-let place: OpenTestHouse
+let testApp: TestApp
 const hands = {} as Record<keyof typeof posts, drive.Hand>
 let partner: { kid: string; privateKey: CryptoKey }
 const today = () => dayOf(new Date())
-const node = (name: string) => place.node(name)
-const inWords = (day: string) => dayInWords(day, '').zh
+const node = (name: string) => testApp.node(name)
+const inWords = (day: string) => formatDay(day, '').zh
 
 /** It is that morning, and everybody has signed in again. */
 async function on(day: string): Promise<void> {
-  await place.catchUp()
+  await testApp.catchUp()
   setClock(`${day}T09:00:00+08:00`)
-  for (const hand of Object.values(hands)) hand.who = await hand.who.elsewhere(place.house)
+  for (const hand of Object.values(hands)) hand.who = await hand.who.elsewhere(testApp.app)
 }
 async function look(): Promise<void> {
-  await place.catchUp()
-  await doWhole(place.house, 'transfers.look')
+  await testApp.catchUp()
+  await runJobToEnd(testApp.app, 'transfers.look')
 }
 
 beforeAll(async () => {
-  place = await openTestHouse(tree)
+  testApp = await createTestApp(tree)
   setClock('2026-01-05T09:00:00+08:00')
   for (const [hand, [role, at, name]] of Object.entries(posts))
-    hands[hand as 'home'] = { who: await place.signIn(role, at, { name }), at: node(at) }
+    hands[hand as 'home'] = { who: await testApp.signIn(role, at, { name }), at: node(at) }
   const pair = await crypto.subtle.generateKey({ name: 'ECDSA', namedCurve: 'P-256' }, true, ['sign', 'verify'])
   const { x = '', y = '' } = await crypto.subtle.exportKey('jwk', pair.publicKey)
   const key = { kty: 'EC', crv: 'P-256', x, y } as const
@@ -88,9 +88,9 @@ beforeAll(async () => {
     params: { organisationId: node('省委').id, kid: partner.kid },
     body: { name: '广东省', areaCode: '44', key, since: today() },
   }
-  await agreed(hands.second.who, () => hands.province.who.call(putPartner, asked))
+  await withApproval(hands.second.who, () => hands.province.who.call(putPartner, asked))
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 async function somebody(name: string, more: Parameters<typeof memberBody>[0] = {}, branch = '甲村党支部'): Promise<Member> {
   const memberId = randomUUID()
@@ -153,7 +153,7 @@ test('what was worked out by hand stands on the papers', async () => {
       )
       const first = await approveTransfer(hands.sender, caseId)
       const { entries } = wanted === undefined ? first : await stepAt(hands.sender, caseId, 'renew', { reason: '路远', wanted })
-      const reckoning = { en: expect.stringContaining(`until ${dayInWords(gives.until, '').en}`) as string }
+      const reckoning = { en: expect.stringContaining(`until ${formatDay(gives.until, '').en}`) as string }
       expect(entries.at(-1)?.answers).toMatchObject({ days: gives.days, validUntil: gives.until, age: gives.age, reckoning })
       const text = await textOf(hands.sender, caseId, 'issue')
       expect(text).toContain(`有效期${gives.days}天，至${inWords(gives.until)}`)
@@ -186,7 +186,7 @@ describe('inside the province', () => {
   test('each hand-over is on 今天, and the home changes only when the branch says “arrived”', async () => {
     const { branch, sender, receiver, home } = hands
     const member = await somebody('白世志', { ethnicity: '16' })
-    const own = await place.signIn('MEMBER', '甲村党支部', member)
+    const own = await testApp.signIn('MEMBER', '甲村党支部', member)
     const { items } = await own.call(listChoices, { params: { code: 'transfer', field: 'committee' }, query: { q: '丙村' } })
     expect(items).toMatchObject([{ name: '乙镇党委', reason: { zh: '下辖丙村党支部' } }])
     const caseId = await drive.askOwnTransfer(own, node('乙镇党委'))
@@ -213,7 +213,7 @@ describe('inside the province', () => {
     expect(await own.call(getMyMember)).toMatchObject({ id: member.memberId, organisationName: '丙村党支部', branchSince: today() })
     expect(await own.call(getMyCase, { params: { caseId } })).toMatchObject({ end: 'done' })
     expect(await tasksOf(own)).toEqual([])
-    const away = await place.signIn('MEMBER', '甲村党支部', await somebody('白远行'))
+    const away = await testApp.signIn('MEMBER', '甲村党支部', await somebody('白远行'))
     const awayId = await drive.askOwnTransfer(away, '省外党委')
     await drive.confirmTransfer(branch, awayId)
     await approveTransfer(sender, awayId)
@@ -255,8 +255,8 @@ describe('inside the province', () => {
   })
 
   test('nor does the secretary of a floating organisation above the branch: the committee does', async () => {
-    const above = { who: await place.signIn('BRANCH_SECRETARY', '驻昆党总支'), at: node('驻昆党总支') }
-    const branch = { who: await place.signIn('RECORDER', '驻昆一支部'), at: node('驻昆一支部') }
+    const above = { who: await testApp.signIn('BRANCH_SECRETARY', '驻昆党总支'), at: node('驻昆党总支') }
+    const branch = { who: await testApp.signIn('RECORDER', '驻昆一支部'), at: node('驻昆一支部') }
     const caseId = await askTransfer(branch, await somebody('陶在昆', {}, '驻昆一支部'), node('乙镇党委'))
     await expect(approveTransfer(above, caseId)).rejects.toThrow('was refused')
     await stepAt(hands.sender, caseId, 'decline', { reason: '去向没有定' })
@@ -292,7 +292,9 @@ describe('inside the province', () => {
   test.each(['DIED', 'REMOVED'] as const)('lapses when the member has %s on the way, and the receiver is not told why', async (kind) => {
     const member = await somebody('普老三')
     const caseId = await onTheWay(member)
-    await place.inside((ctx) => changeStanding(ctx, place.house.services, '532530', member.memberId, { kind, on: today(), paper: '证明' }))
+    await testApp.inside((ctx) =>
+      changeStanding(ctx, testApp.app.services, '532530', member.memberId, { kind, on: today(), paper: '证明' }),
+    )
     await expect(sayArrived(hands.home, caseId)).rejects.toThrow('情况有变化')
     await look()
     expect([await stateOf(caseId), await homeOf(member)]).toEqual(['LAPSED', '甲村党支部'])
@@ -301,19 +303,19 @@ describe('inside the province', () => {
   test('goes on when both branches are merged in the middle of it', async () => {
     const member = await somebody('刀玉香', {}, '戊村党支部')
     const caseId = await onTheWay(member, '丁村党支部', {
-      who: await place.signIn('BRANCH_SECRETARY', '戊村党支部'),
+      who: await testApp.signIn('BRANCH_SECRETARY', '戊村党支部'),
       at: node('戊村党支部'),
     })
     for (const [ending, into] of Object.entries({ 戊村党支部: '乙村党支部', 丁村党支部: '丙村党支部' })) {
       const change = { kind: 'MERGE', into: node(into).id } as const
       const body = { documentNo: `并字${ending}`, decidedOn: today(), effectiveOn: today(), change }
       const params = { organisationId: node(ending).id, changeId: randomUUID() }
-      await agreed(hands.second.who, () => hands.province.who.call(putChange, { params, body }))
+      await withApproval(hands.second.who, () => hands.province.who.call(putChange, { params, body }))
     }
     await look()
     expect(await homeOf(member)).toBe('乙村党支部')
     await sayArrived(hands.home, caseId)
-    const ledger = await place.inside((ctx) =>
+    const ledger = await testApp.inside((ctx) =>
       ctx.query(sql<{ line: string }>`
         select o.short_name || ' ' || c.kind as line from members.change c join organisations.organisation o on o.id = c.organisation_id
         where member_id = ${member.memberId} order by place offset 1`),
@@ -328,12 +330,12 @@ describe('inside the province', () => {
 
   test('whoever has written about themselves for this year’s review finds it in the new branch', async () => {
     const member = await somebody('李自评')
-    const own = await place.signIn('MEMBER', '甲村党支部', member)
+    const own = await testApp.signIn('MEMBER', '甲村党支部', member)
     for (const { who, at } of [hands.branch, hands.home])
       await who.call(putReview, { params: { organisationId: at.id, year: '2026' }, body: {} })
     await own.call(putMyAssessment, { params: { year: '2026' }, body: { text: '今年修了水渠。', ownGrade: null } })
     await drive.transferMember(member, hands)
-    await place.catchUp()
+    await testApp.catchUp()
     expect(await own.call(getMyLife)).toMatchObject({
       organisationName: '丙村党支部',
       review: { mine: true, assessment: '今年修了水渠。' },
@@ -342,7 +344,7 @@ describe('inside the province', () => {
 
   test('a floating member who has settled is proposed it with every answer, and is not away any more once there', async () => {
     const member = await somebody('陈务工')
-    const own = await place.signIn('MEMBER', '甲村党支部', member)
+    const own = await testApp.signIn('MEMBER', '甲村党支部', member)
     const [registrationId, outOn] = [randomUUID(), addMonths(today(), -7)]
     const where = { areaCode: '530602', place: '某某厂', fixed: true }
     const params = { organisationId: node('甲村党支部').id, registrationId }
@@ -355,7 +357,7 @@ describe('inside the province', () => {
       params: { organisationId: node('乙镇党委').id, stepId: randomUUID() },
       body: { presented, on: addDays(outOn, 5) },
     })
-    await place.catchUp()
+    await testApp.catchUp()
     expect(await tasksOf(own)).toContain('建议把组织关系转到乙镇党委')
     expect((await hands.branch.who.call(listProposals)).items).toMatchObject([{ name: '陈务工', branchId: node('甲村党支部').id }])
     expect((await hands.receiver.who.call(listProposals)).items).toEqual([])
@@ -366,7 +368,7 @@ describe('inside the province', () => {
     await approveTransfer(hands.sender, caseId)
     await acceptTransfer(hands.receiver, caseId, node('丙村党支部'))
     await sayArrived(hands.home, caseId)
-    await place.catchUp()
+    await testApp.catchUp()
     expect(await own.call(getMyMember)).toMatchObject({ organisationName: '丙村党支部', mobility: 'RESIDENT' })
     expect(await hands.branch.who.call(getRegistration, { params })).toMatchObject({ state: 'CLOSED', pass: { state: 'CLOSED' } })
   })
@@ -381,7 +383,7 @@ describe('inside the province', () => {
     await stepAt(department, caseId, 'approve')
     expect(await textOf(receiver, caseId, 'approve')).toContain('茶厂党支部连同党员1名整建制转往你处，请予接收。党员名单：茶一。')
     await stepAt(receiver, caseId, 'accept')
-    await place.catchUp()
+    await testApp.catchUp()
     expect(await receiver.who.call(getOrganisation, { params: { organisationId: node('茶厂党支部').id } })).toMatchObject({
       parentId: node('乙镇党委').id,
     })
@@ -446,31 +448,31 @@ describe('beyond the province', () => {
     const params = { organisationId: branch.at.id, registrationId: randomUUID() }
     const [destination, outOn] = [{ areaCode: '441900', fixed: true }, addMonths(today(), -7)]
     await branch.who.call(putRegistration, { params, body: { memberId: member.memberId, reason: 'WORK', destination, outOn } })
-    await place.catchUp()
+    await testApp.catchUp()
     const { items } = await branch.who.call(listProposals)
     expect(items).toMatchObject([{ name: '陈在粤', to: { zh: '广东省' }, asksAddressee: true }])
     const caseId = await openAt(branch, 'transfer', { ...items[0]?.opening.answers, addressee: '中共东莞市长安镇委员会' })
     await drive.confirmTransfer(branch, caseId)
     await approveTransfer(sender, caseId)
     await stepAt(sender, caseId, 'receipt', { receivedOn: today() })
-    await place.catchUp()
+    await testApp.catchUp()
     expect(await branch.who.call(getRegistration, { params })).toMatchObject({ state: 'CLOSED' })
   })
 
   test('whoever has left by paper has no record and no post here', async () => {
     const member = await somebody('李南下')
-    const own = await place.signIn('MEMBER', '甲村党支部', member)
+    const own = await testApp.signIn('MEMBER', '甲村党支部', member)
     await drive.transferAway(member, hands, today())
-    const held = await place.inside((ctx) => place.house.services.identity.posts(ctx, own.accountId))
+    const held = await testApp.inside((ctx) => testApp.app.services.identity.posts(ctx, own.accountId))
     expect([held, await homeOf(member)]).toEqual([[], undefined])
   })
 
   test('no office outlasts the leaving, and no committee ends one that is not its to end', async () => {
     const [below, above] = [await somebody('李兼职'), await somebody('李部长')]
-    const recorder = await place.signIn('RECORDER', '乙村党支部', below)
-    await place.signIn('ORG_DEPARTMENT', '甲县委', above)
+    const recorder = await testApp.signIn('RECORDER', '乙村党支部', below)
+    await testApp.signIn('ORG_DEPARTMENT', '甲县委', above)
     await drive.transferAway(below, hands, today())
-    expect.soft(await place.inside((ctx) => place.house.services.identity.posts(ctx, recorder.accountId))).toEqual([])
+    expect.soft(await testApp.inside((ctx) => testApp.app.services.identity.posts(ctx, recorder.accountId))).toEqual([])
     const caseId = await askTransfer(hands.branch, above, '省外党委')
     await approveTransfer(hands.sender, caseId)
     await expect(stepAt(hands.sender, caseId, 'receipt', { receivedOn: today() })).rejects.toThrow('ASK_SUPERIOR')
@@ -515,7 +517,7 @@ describe('beyond the province', () => {
     const madeOn = today()
     await on(addDays(madeOn, 2))
     const body = { purpose: 'PARTNER', kid: partner.kid, since: `${addDays(madeOn, 1)}T12:00:00+08:00`, reason: '密钥被盗' } as const
-    await agreed(second.who, () => province.who.call(withdrawKey, { params: { organisationId: province.at.id }, body }))
+    await withApproval(second.who, () => province.who.call(withdrawKey, { params: { organisationId: province.at.id }, body }))
     const forged = { ...letter, madeOn, name: '假党员', identityNumber: memberBody().identityNumber }
     const receipt = { madeOn, letterNo: letter['letterNo'], name: '罗被盗', receiver: '长安镇党委', receivedOn: madeOn }
     await expect.soft(takeIn(receiver, await signed('yigongli-transfer+jws', forged))).rejects.toThrow('EXCHANGE_UNTRUSTED')

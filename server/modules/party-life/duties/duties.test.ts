@@ -3,23 +3,23 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { listDuties, summariseDuties } from '#contract/party-life/duties'
 import { putChange } from '#contract/directory/organisations'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { type Context, type Node, rebuild, sql, transact } from '#platform'
 import { addDays, addMonths, type Circumstances, dayOf, dutiesOf } from '#rules'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { hereSince, holdThemeDay } from '../../../test/gathering.ts'
 import { followRecords } from './projections.ts'
 import { remind, turnTheDay } from './jobs.ts'
 import { measures } from './read.ts'
 import { recompute } from './recompute.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let recorder: Person
-const branch = (): Node => place.node('甲村党支部')
+const branch = (): Node => testApp.node('甲村党支部')
 
 /** Runs work as the system at another moment. */
-const at = <T>(moment: string, work: (ctx: Context) => Promise<T>) => transact(place.house.jobsPool, work, { now: new Date(moment) })
+const at = <T>(moment: string, work: (ctx: Context) => Promise<T>) => transact(testApp.app.jobsPool, work, { now: new Date(moment) })
 
 interface Row {
   ruleId: string
@@ -32,7 +32,7 @@ interface Row {
 }
 
 const stored = (node: Node) =>
-  place.inside((ctx) =>
+  testApp.inside((ctx) =>
     ctx.query(sql<Row>`
       select rule_id as "ruleId", period, period_end as "periodEnd", state, required, done, why from duties.duty
       where county = ${node.county} and organisation_id = ${node.id} order by rule_id, period`),
@@ -42,20 +42,20 @@ const dutyOf = async (node: Node, ruleId: string, period: string) =>
   (await stored(node)).find((row) => row.ruleId === ruleId && row.period === period)
 
 const told = (node: Node) =>
-  place.inside((ctx) =>
+  testApp.inside((ctx) =>
     ctx.query(sql<{ months: string[] }>`
       select data -> 'months' as months from platform.event where type = 'duties.organisation.recomputed' and node_id = ${node.id} order by position`),
   )
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  secretary = await place.signIn('BRANCH_SECRETARY', branch(), { name: '李书记' })
-  recorder = await place.signIn('RECORDER', branch(), { name: '王记录' })
-  await place.addMembers(branch(), 11)
-  await place.catchUp()
+  testApp = await createTestApp()
+  secretary = await testApp.signIn('BRANCH_SECRETARY', branch(), { name: '李书记' })
+  recorder = await testApp.signIn('RECORDER', branch(), { name: '王记录' })
+  await testApp.addMembers(branch(), 11)
+  await testApp.catchUp()
 })
 
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 describe('a theme day', () => {
   test('confirmed turns the duty of its month to met, within one reading of the events, and the duty names it', async () => {
@@ -64,7 +64,7 @@ describe('a theme day', () => {
     // Was: missed in every month before it came here, until it had made a record.
     expect((await dutyOf(branch(), 'MEET-THEME', addMonths(dayOf(new Date()), -3).slice(0, 7)))?.state).toBe('NOT_APPLICABLE')
     const { gatheringId } = await holdThemeDay(recorder, secretary, branch())
-    await place.catchUp()
+    await testApp.catchUp()
     const { items } = await secretary.call(listDuties, {
       params: { organisationId: branch().id },
       query: { ruleId: 'MEET-THEME', limit: 200 },
@@ -90,7 +90,7 @@ describe('a theme day', () => {
     // Nothing was recorded in time before today.
     expect((await dutyOf(branch(), 'MEET-THEME', month))?.state).toBe('NOT_APPLICABLE')
     await holdThemeDay(recorder, secretary, branch(), 0, begun.toISOString())
-    await place.catchUp()
+    await testApp.catchUp()
     const duty = await dutyOf(branch(), 'MEET-THEME', month)
     expect(duty).toMatchObject({ state: 'MET_LATE_ENTRY', done: 1 })
     expect(duty?.why.zh).toContain('已有1次（补录1次），已完成')
@@ -99,7 +99,7 @@ describe('a theme day', () => {
 
   test('counts in the sums by month that the screens are made of', async () => {
     const [counted] = measures
-    const rows = await place.inside((ctx) =>
+    const rows = await testApp.inside((ctx) =>
       ctx.query(sql<{ met: number }>`
         select value::int as met from (${counted?.rows(sql`select ${branch().county}::text, ${branch().id}::uuid`, '')}) sums where measure = 'dutiesMet'`),
     )
@@ -112,19 +112,19 @@ describe('a theme day', () => {
 // Was: the first record a branch ever made turned every month it had missed into time before its records.
 test('what a branch missed since it came here stays missed after its first record', async () => {
   const since = `${addMonths(dayOf(new Date()), -3).slice(0, 7)}-01`
-  await hereSince(place, branch(), since)
-  await place.inside((ctx) => recompute(ctx, [branch().id]))
+  await hereSince(testApp, branch(), since)
+  await testApp.inside((ctx) => recompute(ctx, [branch().id]))
   expect((await dutyOf(branch(), 'MEET-THEME', since.slice(0, 7)))?.state).toBe('MISSED')
   expect((await dutyOf(branch(), 'MEET-THEME', addMonths(since, -1).slice(0, 7)))?.state).toBe('NOT_APPLICABLE')
 })
 
 // Was: it had “missed” every month since one of its members first signed in, while nobody there could record anything.
 test('a branch has not come here before somebody has an office there', async () => {
-  const node = place.node('丙村党支部')
-  await place.signIn('MEMBER', node)
+  const node = testApp.node('丙村党支部')
+  await testApp.signIn('MEMBER', node)
   const since = `${addMonths(dayOf(new Date()), -3).slice(0, 7)}-01`
-  await hereSince(place, node, since)
-  await place.inside((ctx) => recompute(ctx, [node.id]))
+  await hereSince(testApp, node, since)
+  await testApp.inside((ctx) => recompute(ctx, [node.id]))
   expect((await dutyOf(node, 'MEET-THEME', since.slice(0, 7)))?.state).toBe('NOT_APPLICABLE')
 })
 
@@ -140,9 +140,9 @@ describe('what is there decides what is asked', () => {
   })
 
   test('with a committee elected this month its meetings are asked for, and the standing duty is gone', async () => {
-    const node = place.node('乙村党支部')
-    const ids = await place.addMembers(node, 7)
-    const admin = await place.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const node = testApp.node('乙村党支部')
+    const ids = await testApp.addMembers(node, 7)
+    const admin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const today = dayOf(new Date())
     const startOn = addMonths(today, -2)
     const roles = ['书记', '组织委员', '宣传委员'] as const
@@ -171,7 +171,7 @@ describe('what is there decides what is asked', () => {
         },
       },
     })
-    await place.catchUp()
+    await testApp.catchUp()
     const rows = await stored(node)
     expect(rows.find((row) => row.ruleId === 'ORG-COMMITTEE-MIN')).toBeUndefined()
     expect(rows.find((row) => row.ruleId === 'MEET-COMMITTEE' && row.period === today.slice(0, 7))).toMatchObject({ required: 1, done: 0 })
@@ -181,8 +181,8 @@ describe('what is there decides what is asked', () => {
   })
 
   test('a group makes its branch owe group meetings, once the group has been there for half of the time', async () => {
-    const node = place.node('乙村党支部')
-    const admin = await place.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const node = testApp.node('乙村党支部')
+    const admin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     expect(await dutyOf(node, 'MEET-GROUP', '-')).toMatchObject({ state: 'NOT_APPLICABLE', required: 0 })
     const today = dayOf(new Date())
     const effectiveOn = addMonths(today, -3)
@@ -196,7 +196,7 @@ describe('what is there decides what is asked', () => {
         change: { kind: 'CREATE', newId: randomUUID(), parentId: node.id, ...organisation },
       },
     })
-    await place.catchUp()
+    await testApp.catchUp()
     expect(await dutyOf(node, 'MEET-GROUP', '-')).toBeUndefined()
     expect(await dutyOf(node, 'MEET-GROUP', today.slice(0, 7))).toMatchObject({ required: 1, done: 0 })
     expect(await dutyOf(node, 'MEET-GROUP', addMonths(today, -5).slice(0, 7))).toMatchObject({ state: 'NOT_APPLICABLE' })
@@ -204,9 +204,9 @@ describe('what is there decides what is asked', () => {
 
   test('a branch founded in the second half of a month owes nothing in that month', async () => {
     const founded = randomUUID()
-    const admin = await place.signIn('COMMITTEE_ADMIN', '甲县委')
+    const admin = await testApp.signIn('COMMITTEE_ADMIN', '甲县委')
     await admin.call(putChange, {
-      params: { organisationId: place.node('甲县委').id, changeId: randomUUID() },
+      params: { organisationId: testApp.node('甲县委').id, changeId: randomUUID() },
       body: {
         documentNo: '甲组发〔2026〕2号',
         decidedOn: '2026-03-17',
@@ -214,7 +214,7 @@ describe('what is there decides what is asked', () => {
         change: {
           kind: 'CREATE',
           newId: founded,
-          parentId: place.node('甲镇党委').id,
+          parentId: testApp.node('甲镇党委').id,
           name: '甲镇新村党支部',
           shortName: '新村党支部',
           organisationKind: 'BRANCH',
@@ -223,7 +223,7 @@ describe('what is there decides what is asked', () => {
       },
     })
     await at('2026-04-10T12:00:00+08:00', (ctx) => recompute(ctx, [founded]))
-    const node = { ...place.node('甲镇党委'), id: founded }
+    const node = { ...testApp.node('甲镇党委'), id: founded }
     expect(await dutyOf(node, 'MEET-THEME', '2026-02')).toBeUndefined()
     expect((await dutyOf(node, 'MEET-THEME', '2026-03'))?.state).toBe('NOT_APPLICABLE')
     expect((await dutyOf(node, 'MEET-THEME', '2026-04'))?.state).toBe('UPCOMING')
@@ -233,8 +233,8 @@ describe('what is there decides what is asked', () => {
 
 describe('the stored duties', () => {
   test('are what the pure function says', async () => {
-    const node = place.node('丙村党支部')
-    await place.inside((ctx) => recompute(ctx, [node.id]))
+    const node = testApp.node('丙村党支部')
+    await testApp.inside((ctx) => recompute(ctx, [node.id]))
     const circumstances: Circumstances = {
       county: node.county,
       kind: 'BRANCH',
@@ -263,20 +263,20 @@ describe('the stored duties', () => {
   })
 
   test('are the same rows after the projection is built again, and computing again tells nobody', async () => {
-    const branches = ['甲村党支部', '乙村党支部', '丙村党支部'].map((name) => place.node(name).id)
+    const branches = ['甲村党支部', '乙村党支部', '丙村党支部'].map((name) => testApp.node(name).id)
     const everything = () =>
-      place.inside((ctx) =>
+      testApp.inside((ctx) =>
         ctx.query(
           sql`select * from duties.duty where organisation_id = any(${branches}::uuid[]) order by organisation_id, rule_id, period`,
         ),
       )
-    await place.catchUp()
-    await place.inside((ctx) => recompute(ctx, branches))
+    await testApp.catchUp()
+    await testApp.inside((ctx) => recompute(ctx, branches))
     const before = await everything()
     const events = await told(branch())
-    await place.inside((ctx) => recompute(ctx, [branch().id]))
+    await testApp.inside((ctx) => recompute(ctx, [branch().id]))
     expect(await told(branch())).toEqual(events)
-    await rebuild(place.house.jobsPool, followRecords)
+    await rebuild(testApp.app.jobsPool, followRecords)
     expect(await everything()).toEqual(before)
     expect(before.length).toBeGreaterThan(100)
   })
@@ -284,12 +284,12 @@ describe('the stored duties', () => {
 
 describe('the calendar', () => {
   const period = '2025-03'
-  const node = () => place.node('丙村党支部')
+  const node = () => testApp.node('丙村党支部')
   const states = async (ruleId: string) => (await dutyOf(node(), ruleId, period))?.state
 
   test('makes a duty urgent and then missed, on the days the rules say and without any event', async () => {
-    await place.signIn('RECORDER', node())
-    await hereSince(place, node(), '2025-01-01')
+    await testApp.signIn('RECORDER', node())
+    await hereSince(testApp, node(), '2025-01-01')
     await at('2025-03-10T12:00:00+08:00', (ctx) => recompute(ctx, [node().id]))
     expect(await states('MEET-THEME')).toBe('UPCOMING')
     for (const [day, state] of [
@@ -312,17 +312,17 @@ describe('the calendar', () => {
 
 describe('reminders', () => {
   const inbox = (person: Person) =>
-    place.inside((ctx) =>
+    testApp.inside((ctx) =>
       ctx.query(sql<{ title: { zh: string }; because: { zh: string }; once: string }>`
         select title, because, once from platform.notification where account_id = ${person.accountId} and kind = 'duties.reminder' order by once`),
     )
 
   test('come seven days and one day before the end, once each, by day, to secretary and recorder of the branch only', async () => {
-    const node = place.node('丙村党支部')
+    const node = testApp.node('丙村党支部')
     const [own, writes, member] = await Promise.all([
-      place.signIn('BRANCH_SECRETARY', node),
-      place.signIn('RECORDER', node),
-      place.signIn('MEMBER', node),
+      testApp.signIn('BRANCH_SECRETARY', node),
+      testApp.signIn('RECORDER', node),
+      testApp.signIn('MEMBER', node),
     ])
     const hour = (day: string, time: string) => at(`${day}T${time}:00+08:00`, (ctx) => remind(ctx))
     await at('2026-05-24T09:00:00+08:00', (ctx) => recompute(ctx, [node.id]))
@@ -350,8 +350,8 @@ describe('reminders', () => {
   })
 
   test('of many branches are sent in portions, until nobody is left that day', async () => {
-    const branches = ['甲村党支部', '乙村党支部'].map((name) => place.node(name))
-    const secretaries = await Promise.all(branches.map((node) => place.signIn('BRANCH_SECRETARY', node)))
+    const branches = ['甲村党支部', '乙村党支部'].map((name) => testApp.node(name))
+    const secretaries = await Promise.all(branches.map((node) => testApp.signIn('BRANCH_SECRETARY', node)))
     const reminded = async () => (await Promise.all(secretaries.map(inbox))).filter((items) => items.length > 0).length
     await at('2026-05-25T09:00:00+08:00', (ctx) =>
       recompute(
@@ -364,7 +364,7 @@ describe('reminders', () => {
     expect(await reminded()).toBe(1)
     while ((await portion()) === 'again');
     expect(await reminded()).toBe(2)
-    await place.inside((ctx) =>
+    await testApp.inside((ctx) =>
       recompute(
         ctx,
         branches.map((node) => node.id),
@@ -375,11 +375,11 @@ describe('reminders', () => {
 
 describe('reading', () => {
   test('lists what lies below, page by page without a gap, and never what lies beside', async () => {
-    await hereSince(place, branch(), '2025-01-01')
-    await place.inside((ctx) => recompute(ctx, [branch().id]))
-    await place.catchUp()
-    const admin = await place.signIn('COMMITTEE_ADMIN', '甲镇党委')
-    const params = { organisationId: place.node('甲镇党委').id }
+    await hereSince(testApp, branch(), '2025-01-01')
+    await testApp.inside((ctx) => recompute(ctx, [branch().id]))
+    await testApp.catchUp()
+    const admin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const params = { organisationId: testApp.node('甲镇党委').id }
     const all = await admin.call(listDuties, { params, query: { reach: 'below', limit: 200 } })
     const pages: typeof all.items = []
     for (let cursor: string | undefined; ;) {
@@ -397,7 +397,7 @@ describe('reading', () => {
     const missed = await admin.call(listDuties, { params, query: { reach: 'below', state: 'MISSED', ruleId: 'MEET-GENERAL', limit: 200 } })
     expect(missed.items).toEqual(pages.filter((d) => d.state === 'MISSED' && d.ruleId === 'MEET-GENERAL'))
     expect(missed.items.length).toBeGreaterThan(0)
-    expect((await admin.refusal(listDuties, { params: { organisationId: place.node('丙村党支部').id } })).status).toBe(404)
+    expect((await admin.refusal(listDuties, { params: { organisationId: testApp.node('丙村党支部').id } })).status).toBe(404)
     expect(await admin.refusal(listDuties, { params, query: { cursor: 'elsewhere' } })).toMatchObject({ status: 400, code: 'INVALID' })
   })
 
@@ -414,14 +414,14 @@ describe('reading', () => {
   })
 
   test('the summary counts and names nobody', async () => {
-    const admin = await place.signIn('COMMITTEE_ADMIN', '甲镇党委')
-    const { items } = await admin.call(summariseDuties, { params: { organisationId: place.node('甲镇党委').id } })
+    const admin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const { items } = await admin.call(summariseDuties, { params: { organisationId: testApp.node('甲镇党委').id } })
     const theme = items.find((item) => item.ruleId === 'MEET-THEME')
     expect(Object.values(theme?.counts ?? {}).reduce((sum, n) => sum + n, 0)).toBe(3)
     expect(JSON.stringify(items)).not.toContain(branch().id)
     // Was: how many had held what a past quarter asks for was nowhere to be seen from above.
     const on = addMonths(dayOf(new Date()), -4)
-    const past = await admin.call(summariseDuties, { params: { organisationId: place.node('甲镇党委').id }, query: { on } })
+    const past = await admin.call(summariseDuties, { params: { organisationId: testApp.node('甲镇党委').id }, query: { on } })
     expect(past.items.filter(({ ruleId }) => ruleId === 'MEET-GENERAL').map(({ period }) => period)).toEqual([
       `${on.slice(0, 4)}-Q${Math.ceil(Number(on.slice(5, 7)) / 3)}`,
     ])
@@ -431,20 +431,20 @@ describe('reading', () => {
 
 describe('a move', () => {
   test('takes the duties along: the new superior finds them, the old one no longer does', async () => {
-    const admin = await place.signIn('ORG_DEPARTMENT', '省委')
-    const other = await place.signIn('ORG_DEPARTMENT', '省委')
+    const admin = await testApp.signIn('ORG_DEPARTMENT', '省委')
+    const other = await testApp.signIn('ORG_DEPARTMENT', '省委')
     const params = { organisationId: branch().id, changeId: randomUUID() }
     const body = {
       documentNo: '省组发〔2026〕9号',
       decidedOn: dayOf(new Date()),
       effectiveOn: dayOf(new Date()),
-      change: { kind: 'MOVE' as const, newParentId: place.node('乙镇党委').id },
+      change: { kind: 'MOVE' as const, newParentId: testApp.node('乙镇党委').id },
     }
-    await agreed(other, () => admin.call(putChange, { params, body }))
-    await place.catchUp()
+    await withApproval(other, () => admin.call(putChange, { params, body }))
+    await testApp.catchUp()
     const below = async (name: string) => {
       const { items } = await admin.call(listDuties, {
-        params: { organisationId: place.node(name).id },
+        params: { organisationId: testApp.node(name).id },
         query: { reach: 'below', limit: 200 },
       })
       return new Set(items.map((duty) => duty.organisationName))

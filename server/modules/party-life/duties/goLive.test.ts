@@ -2,32 +2,32 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listDuties } from '#contract/party-life/duties'
 import { getGoLiveDay, putGoLiveDay } from '#contract/directory/organisations'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addMonths, type Circumstances, dayOf, dutiesOf } from '#rules'
 import { hereSince } from '../../../test/gathering.ts'
 
 const today = dayOf(new Date())
-let app: OpenTestHouse
+let testApp: TestApp
 let department: Person
 
 beforeAll(async () => {
-  app = await openTestHouse()
-  department = await app.signIn('ORG_DEPARTMENT', '省委')
-  await app.addMembers('甲村党支部', 3)
-  await hereSince(app, app.node('甲村党支部'), addMonths(today, -12))
+  testApp = await createTestApp()
+  department = await testApp.signIn('ORG_DEPARTMENT', '省委')
+  await testApp.addMembers('甲村党支部', 3)
+  await hereSince(testApp, testApp.node('甲村党支部'), addMonths(today, -12))
 })
-afterAll(() => app.close())
+afterAll(() => testApp.close())
 
 async function missedAfterSetting(day: string): Promise<string[]> {
-  await department.call(putGoLiveDay, { params: { organisationId: app.node('省委').id }, body: { day } })
-  await app.catchUp()
+  await department.call(putGoLiveDay, { params: { organisationId: testApp.node('省委').id }, body: { day } })
+  await testApp.catchUp()
   const query = { state: 'MISSED', ruleId: 'MEET-THEME' } as const
-  const { items } = await department.call(listDuties, { params: { organisationId: app.node('甲村党支部').id }, query })
+  const { items } = await department.call(listDuties, { params: { organisationId: testApp.node('甲村党支部').id }, query })
   return items.map(({ period }) => period).toSorted()
 }
 
 test('changing the go-live day recomputes which months were missed', async () => {
-  const params = { organisationId: app.node('省委').id }
+  const params = { organisationId: testApp.node('省委').id }
   expect(await department.call(getGoLiveDay, { params })).toEqual({ day: null })
   const month = addMonths(today, -4).slice(0, 7)
   expect((await missedAfterSetting(`${month}-01`))[0]).toBe(month)
@@ -36,8 +36,8 @@ test('changing the go-live day recomputes which months were missed', async () =>
 })
 
 test('the department of a lower organisation cannot set it', async () => {
-  const county = await app.signIn('ORG_DEPARTMENT', '甲县委')
-  const request = { params: { organisationId: app.node('甲县委').id }, body: { day: today } }
+  const county = await testApp.signIn('ORG_DEPARTMENT', '甲县委')
+  const request = { params: { organisationId: testApp.node('甲县委').id }, body: { day: today } }
   expect(await county.refusal(putGoLiveDay, request)).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
 })
 

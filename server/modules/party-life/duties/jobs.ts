@@ -3,7 +3,7 @@ import { type Role, roleNames } from '#contract/roles'
 import { type PlannedGathering, plannedGatherings } from '#modules/party-life/meetings'
 import { findNode } from '#modules/directory/organisations'
 import { type Context, holdersOf, type Job, mayDisturb, type Node, type Notice, notify, sql } from '#platform'
-import { activityOf, addDays, cheapestWay, citationOf, dayOf, everywhere, kindFor, rule, type Way, wayInWords } from '#rules'
+import { activityOf, addDays, cheapestWay, citationOf, dayOf, nationalDefault, kindFor, rule, type Way, wayInWords } from '#rules'
 import { atOnce, recompute } from './recompute.ts'
 
 export const jobs: Job[] = [
@@ -36,7 +36,7 @@ interface Ending {
 
 /** Whom to remind, and how many days before the end, the longest first. Source: DUTY-REMIND. */
 function reminding(): { daysBefore: number[]; roles: Role[] } {
-  const { daysBefore, roles } = rule('DUTY-REMIND', everywhere).params
+  const { daysBefore, roles } = rule('DUTY-REMIND', nationalDefault).params
   const days = Array.isArray(daysBefore) ? daysBefore.filter((n): n is number => typeof n === 'number') : []
   const named: readonly unknown[] = Array.isArray(roles) ? roles : []
   return { daysBefore: days.sort((a, b) => b - a), roles: roleNames.filter((role) => named.includes(role)) }

@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import { type Duty, dutyGroups, dutyStates, type listDuties, type summariseDuties } from '#contract/party-life/duties'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { namesOf } from '#modules/directory/organisations'
-import { type Context, type Counted, isDay, type Node, type RawBuilder, Scope, sql, wrongCursor } from '#platform'
+import { type Context, type Counted, isDay, type Node, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
 import { addDays, addMonths, citationIn, dayOf, findRule, kindFor, wordingOf } from '#rules'
 
 type Row = Omit<z.output<typeof Duty>, 'organisationName' | 'ruleName' | 'citation' | 'kind'> & { path: string }
@@ -19,7 +19,7 @@ const encode = ({ path, periodEnd, ruleId }: Cursor) => Buffer.from(`${path} ${p
 function decode(cursor: string): Cursor {
   const parts = /^((?:[0-9a-z]+\/)+) (\d{4}-\d\d-\d\d) ([A-Z0-9-]+)$/.exec(Buffer.from(cursor, 'base64url').toString())
   const [, path = '', periodEnd, ruleId = ''] = parts ?? []
-  if (!isDay(periodEnd)) throw wrongCursor()
+  if (!isDay(periodEnd)) throw invalidCursor()
   return { path, periodEnd, ruleId }
 }
 

@@ -14,18 +14,18 @@ import { askLeave } from '#contract/party-life/attendance'
 import { cancelGathering, notifyGathering, putGathering } from '#contract/party-life/meetings'
 import { getChannels, listNotifications, putNotificationChoices, putPush, putSms, removePush } from '#contract/portal/notifications'
 import { openRatings, putReview } from '#contract/party-life/reviews'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { Channels, type Context, type Node, notify, sendDigests, sql, transact } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
 import { beginThemeDay, hereSince, holdThemeDay } from '../../../test/gathering.ts'
 import { remind } from './jobs.ts'
 import { recompute } from './recompute.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let recorder: Person
-const branch = (): Node => home.node('甲村党支部')
-const at = <T>(moment: Date, work: (ctx: Context) => Promise<T>) => transact(home.house.jobsPool, work, { now: moment })
+const branch = (): Node => testApp.node('甲村党支部')
+const at = <T>(moment: Date, work: (ctx: Context) => Promise<T>) => transact(testApp.app.jobsPool, work, { now: moment })
 const nine = (day: string) => new Date(`${day}T09:10:00+08:00`)
 const inbox = async (person: Person) => (await person.call(listNotifications, { query: { limit: 200 } })).items
 
@@ -34,12 +34,12 @@ const today = dayOf(new Date())
 const end = addDays(`${addMonths(today, 2).slice(0, 7)}-01`, -1)
 
 beforeAll(async () => {
-  home = await openTestHouse()
-  secretary = await home.signIn('BRANCH_SECRETARY', branch(), { name: '李书记' })
-  recorder = await home.signIn('RECORDER', branch(), { name: '王记录' })
-  await home.catchUp()
+  testApp = await createTestApp()
+  secretary = await testApp.signIn('BRANCH_SECRETARY', branch(), { name: '李书记' })
+  recorder = await testApp.signIn('RECORDER', branch(), { name: '王记录' })
+  await testApp.catchUp()
 })
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 async function planFor(day: string, title: string, kind: 'PARTY_LECTURE' | 'THEME_DAY' | 'GENERAL_MEETING') {
   const params = { organisationId: branch().id, gatheringId: randomUUID() }
@@ -61,7 +61,7 @@ const reminded = async (day: string, kind = '主题党日') => {
 }
 
 test('the secretary is told seven days and one day before the end, each time with the cheapest way in one sentence', async () => {
-  const member = await home.signIn('MEMBER', branch())
+  const member = await testApp.signIn('MEMBER', branch())
   expect(await reminded(addDays(end, -8))).toEqual([])
   const [first, ...others] = await reminded(addDays(end, -7))
   expect(others).toEqual([])
@@ -86,7 +86,7 @@ test('the secretary is told seven days and one day before the end, each time wit
     href: '/',
     once: 'x',
   }
-  await expect(home.inside((ctx) => notify(ctx, [silent]))).rejects.toThrow('notification_says_why')
+  await expect(testApp.inside((ctx) => notify(ctx, [silent]))).rejects.toThrow('notification_says_why')
   expect(await inbox(member)).toEqual([])
 })
 
@@ -141,10 +141,10 @@ function newBrowser(name: string) {
 
 test('the digest leaves by the ways that were chosen, says only that there is something, and stops where one signed out', async () => {
   const service = await openPushService()
-  const { secrets } = home.house.services
+  const { secrets } = testApp.app.services
   const channels = new Channels(
     secrets,
-    { send: async (phone, text) => void home.messages.push({ phone, text }) },
+    { send: async (phone, text) => void testApp.messages.push({ phone, text }) },
     'https://yigongli.example',
     service.post,
   )
@@ -153,7 +153,7 @@ test('the digest leaves by the ways that were chosen, says only that there is so
   const tell = (zh: string) => {
     const said = { zh, en: zh }
     const kind = 'duties.reminder'
-    return home.inside((ctx) =>
+    return testApp.inside((ctx) =>
       notify(ctx, [{ accountId: secretary.accountId, kind, title: said, body: said, because: said, href: '/', once: randomUUID() }]),
     )
   }
@@ -181,14 +181,14 @@ test('the digest leaves by the ways that were chosen, says only that there is so
       body: { zh: '有新的提醒，打开看看。', en: 'There is something new; open to see it.' },
       href: '/notices',
     })
-    expect(home.messages).toEqual([])
+    expect(testApp.messages).toEqual([])
 
     // Text messages are for who asked for them, and say how many, not what.
     await secretary.call(putSms, { body: { on: true } })
     await tell('请在月底前召开支部党员大会')
     await digest(addDays(today, 1))
-    expect(home.messages.map(({ text }) => text)).toEqual(['您有1条新提醒，请打开“一公里”查看。'])
-    expect((await secretary.call(getChannels)).messages.map(({ text }) => text)).toEqual(home.messages.map(({ text }) => text))
+    expect(testApp.messages.map(({ text }) => text)).toEqual(['您有1条新提醒，请打开“一公里”查看。'])
+    expect((await secretary.call(getChannels)).messages.map(({ text }) => text)).toEqual(testApp.messages.map(({ text }) => text))
     expect(service.posted).toHaveLength(2)
     await secretary.call(putSms, { body: { on: false } })
 
@@ -208,23 +208,23 @@ test('the digest leaves by the ways that were chosen, says only that there is so
     expect((await secretary.call(getChannels)).push).toBe(false)
     await recorder.call(removePush)
     await secretary.call(putPush, { body: browser.subscription })
-    const other = await home.signIn('MEMBER', branch())
+    const other = await testApp.signIn('MEMBER', branch())
     await other.call(putPush, { body: newBrowser('two').subscription })
     const [session] = (await secretary.call(listSessions)).items
     await secretary.call(revokeSession, { params: { sessionId: session?.id ?? '' } })
     await tell('已退出的设备')
     await digest(addDays(today, 3))
     expect(service.posted).toHaveLength(4)
-    secretary = await home.signIn('BRANCH_SECRETARY', branch(), { name: '李书记' })
+    secretary = await testApp.signIn('BRANCH_SECRETARY', branch(), { name: '李书记' })
   } finally {
     await service.close()
   }
 })
 
 test('who is silenced is not told, and who has no phone stands on the list to ring until they have said whether they come', async () => {
-  const ids = await home.addMembers(branch(), 3)
+  const ids = await testApp.addMembers(branch(), 3)
   const [withPhone = '', withoutPhone = '', away = ''] = ids
-  const quiet = await home.signIn('MEMBER', branch(), { memberId: withPhone })
+  const quiet = await testApp.signIn('MEMBER', branch(), { memberId: withPhone })
   await quiet.call(putNotificationChoices, { body: { muted: ['meetings.notice'], digest: true } })
   const params = await planFor(addDays(today, 9), '冬季巡边', 'THEME_DAY')
   await recorder.call(notifyGathering, { params })
@@ -234,7 +234,7 @@ test('who is silenced is not told, and who has no phone stands on the list to ri
     return items.map(({ title, people }) => [title, people.map(({ memberId }) => memberId).toSorted()])
   }
   expect(await ring()).toEqual([['冬季巡边', [withoutPhone, away].toSorted()]])
-  const back = await home.signIn('MEMBER', branch(), { memberId: away })
+  const back = await testApp.signIn('MEMBER', branch(), { memberId: away })
   await back.call(askLeave, { params: { ...params, memberId: away }, body: { reason: 'BORDER_PATROL', note: '' } })
   expect(await ring()).toEqual([['冬季巡边', [withoutPhone]]])
   // Was: called off, and whoever had been rung walked to a locked room.
@@ -251,19 +251,20 @@ test('who is silenced is not told, and who has no phone stands on the list to ri
   expect(first?.people.map(({ memberId }) => memberId)).toContain(withoutPhone)
   expect(first?.people.map(({ memberId }) => memberId)).not.toContain(withPhone)
   expect(
-    (await (await home.signIn('BRANCH_SECRETARY', '乙村党支部')).refusal(listToRing, { params: { organisationId: branch().id } })).status,
+    (await (await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')).refusal(listToRing, { params: { organisationId: branch().id } }))
+      .status,
   ).toBe(404)
 })
 
 test('the superior sees whom to help, with what is missed and what this month still lacks: branch by branch in area order, with what help would do and no number', async () => {
-  const office = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
-  const asked = async (query = {}) => office.call(listToHelp, { params: { organisationId: home.node('甲镇党委').id }, query })
-  const branches = ['甲村党支部', '乙村党支部'].toSorted((a, b) => (home.node(a).path < home.node(b).path ? -1 : 1))
-  for (const name of branches) await hereSince(home, home.node(name), addMonths(today, -12))
-  await home.inside((ctx) =>
+  const office = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  const asked = async (query = {}) => office.call(listToHelp, { params: { organisationId: testApp.node('甲镇党委').id }, query })
+  const branches = ['甲村党支部', '乙村党支部'].toSorted((a, b) => (testApp.node(a).path < testApp.node(b).path ? -1 : 1))
+  for (const name of branches) await hereSince(testApp, testApp.node(name), addMonths(today, -12))
+  await testApp.inside((ctx) =>
     recompute(
       ctx,
-      branches.map((name) => home.node(name).id),
+      branches.map((name) => testApp.node(name).id),
     ),
   )
   const last = addMonths(today, -2).slice(0, 7)
@@ -281,11 +282,11 @@ test('the superior sees whom to help, with what is missed and what this month st
 
   // What was held with too few, or held and not confirmed, wants another kind of help.
   await holdThemeDay(recorder, secretary, branch(), 3, `${last}-15T15:00:00+08:00`)
-  await home.catchUp()
+  await testApp.catchUp()
   expect((await themeDay('甲村党支部'))?.help.zh).toContain('人数不足')
-  const chair = await home.signIn('BRANCH_SECRETARY', '乙村党支部')
-  await home.addMembers('乙村党支部', 3)
-  await beginThemeDay(chair, home.node('乙村党支部'), `${last}-15T15:00:00+08:00`)
+  const chair = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
+  await testApp.addMembers('乙村党支部', 3)
+  await beginThemeDay(chair, testApp.node('乙村党支部'), `${last}-15T15:00:00+08:00`)
   expect((await themeDay('乙村党支部'))?.help.zh).toContain('只差记录没有确认')
 
   // Page by page nothing is left out, and who looks after one branch has nobody below to help.
@@ -293,15 +294,15 @@ test('the superior sees whom to help, with what is missed and what this month st
   expect([...first.items, ...(await asked({ limit: 1, cursor: first.next })).items].map((of) => of.organisationName)).toEqual(branches)
   expect((await secretary.call(listToHelp, { params: { organisationId: branch().id } })).items).toEqual([])
   expect(
-    await office.refusal(listToHelp, { params: { organisationId: home.node('甲镇党委').id }, query: { cursor: 'elsewhere' } }),
+    await office.refusal(listToHelp, { params: { organisationId: testApp.node('甲镇党委').id }, query: { cursor: 'elsewhere' } }),
   ).toMatchObject({
     status: 400,
   })
 
   const [nearest = '', other = ''] = branches
-  await home.inside((ctx) =>
+  await testApp.inside((ctx) =>
     ctx.query(
-      sql`delete from duties.duty where organisation_id = ${home.node(nearest).id} and state = 'MISSED' and period_end < ${`${last}-01`}`,
+      sql`delete from duties.duty where organisation_id = ${testApp.node(nearest).id} and state = 'MISSED' and period_end < ${`${last}-01`}`,
     ),
   )
   const { items: longest } = await asked({ order: 'waiting' })
@@ -309,5 +310,5 @@ test('the superior sees whom to help, with what is missed and what this month st
     longest.map((of) => of.organisationName),
     'what has waited longest on top',
   ).toEqual([other, nearest])
-  await home.inside((ctx) => recompute(ctx, [home.node(nearest).id]))
+  await testApp.inside((ctx) => recompute(ctx, [testApp.node(nearest).id]))
 })

@@ -1,10 +1,10 @@
 import * as contract from '#contract/party-life/duties'
-import { handle, type Handled } from '#platform'
+import { handle, type RouteHandler } from '#platform'
 import { listToHelp } from './warnings.ts'
 import { list, summarise } from './read.ts'
 import { listToRing } from './callList.ts'
 
-export const routes = (): Handled[] => [
+export const routes = (): RouteHandler[] => [
   handle(contract.listDuties, (ctx, { node, query }) => list(ctx, node, query)),
   handle(contract.summariseDuties, (ctx, { node, query }) => summarise(ctx, node, query.on)),
   handle(contract.listToHelp, (ctx, { node, query }) => listToHelp(ctx, node, query)),

@@ -1,7 +1,7 @@
 import { dutyStates } from '#contract/party-life/duties'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   { table: 'duties.duty', placement: 'distributed', by: 'county', values: { state: dutyStates }, open: 'no persons' },
   { table: 'duties.outlook', placement: 'distributed', by: 'county', open: 'no persons' },
 ]

@@ -7,16 +7,21 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listToHelp } from '#contract/party-life/duties'
 import { revealPhone } from '#contract/directory/members'
-import { type OpenTestHouse, openTestHouse, type Planted } from '#test-app'
+import { type TestApp, createTestApp, type TestOrganisation } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { sql } from '#platform'
 import { addMonths, dayOf } from '#rules'
 import { hereSince } from '../../../test/gathering.ts'
 import { recompute } from './recompute.ts'
 
-const committee = (name: string, above: string | null, county: string): Planted => ({ name, kind: 'LOCAL_COMMITTEE', above, county })
-const township = (name: string, above: string, county: string): Planted => ({ name, kind: 'GRASSROOTS_COMMITTEE', above, county })
-const branch = (name: string, above: string, county: string): Planted => ({ name, kind: 'BRANCH', above, county })
+const committee = (name: string, above: string | null, county: string): TestOrganisation => ({
+  name,
+  kind: 'LOCAL_COMMITTEE',
+  above,
+  county,
+})
+const township = (name: string, above: string, county: string): TestOrganisation => ({ name, kind: 'GRASSROOTS_COMMITTEE', above, county })
+const branch = (name: string, above: string, county: string): TestOrganisation => ({ name, kind: 'BRANCH', above, county })
 const tree = [
   committee('省委', null, '530000'),
   committee('甲州委', '省委', '532500'),
@@ -33,20 +38,20 @@ const branches = tree.filter(({ kind }) => kind === 'BRANCH').map(({ name }) => 
 /** Nobody is on record at 丙市委. */
 const led = tree.map(({ name }) => name).filter((name) => name !== '省委' && name !== '丙市委')
 
-let home: OpenTestHouse
+let testApp: TestApp
 
 beforeAll(async () => {
-  home = await openTestHouse(tree)
+  testApp = await createTestApp(tree)
   const ids = new Map<string, string[]>()
   for (const name of branches) {
-    ids.set(name, await home.addMembers(name, 4))
-    await hereSince(home, home.node(name), addMonths(dayOf(new Date()), -12))
+    ids.set(name, await testApp.addMembers(name, 4))
+    await hereSince(testApp, testApp.node(name), addMonths(dayOf(new Date()), -12))
   }
-  await home.inside(async (ctx) => {
+  await testApp.inside(async (ctx) => {
     for (const name of led) {
-      const { id: organisationId, path } = home.node(name)
+      const { id: organisationId, path } = testApp.node(name)
       // A member of the first branch there; each level takes another.
-      const [first = ''] = branches.filter((each) => home.node(each).path.startsWith(path))
+      const [first = ''] = branches.filter((each) => testApp.node(each).path.startsWith(path))
       const memberId = ids.get(first)?.[6 - path.split('/').length] ?? ''
       await ctx.query(sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on, extended_to, seats)
         values (${organisationId}, 1, '2024-01-01', '2029-01-01', null, '[]'::jsonb)`)
@@ -55,11 +60,11 @@ beforeAll(async () => {
     }
     await recompute(
       ctx,
-      branches.map((name) => home.node(name).id),
+      branches.map((name) => testApp.node(name).id),
     )
   })
 })
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 test.each([
   ['省委', { 甲州委: true, 丙区委: false }],
@@ -67,8 +72,8 @@ test.each([
   ['甲县委', { 甲镇党委: true }],
   ['甲镇党委', { 甲村党支部: false, 乙村党支部: false }],
 ])('%s rings one level down, each secretary once, and where nobody is on record the next below', async (name, expected) => {
-  const organisationId = home.node(name).id
-  const office = await home.signIn('ORG_DEPARTMENT', name)
+  const organisationId = testApp.node(name).id
+  const office = await testApp.signIn('ORG_DEPARTMENT', name)
   const { items } = await office.call(listToHelp, { params: { organisationId }, query: { order: 'waiting' } })
   expect(Object.fromEntries(items.map(({ secretary, others }) => [secretary?.name, others]))).toEqual(
     Object.fromEntries(Object.entries(expected).map(([below, others]) => [`${below}书记`, others])),
@@ -81,7 +86,7 @@ test.each([
   // The whole list names every branch, and the same people to ring.
   const all = (await office.call(listToHelp, { params: { organisationId } })).items
   expect(all.map(({ organisationName }) => organisationName).toSorted()).toEqual(
-    branches.filter((each) => home.node(each).path.startsWith(home.node(name).path)).toSorted(),
+    branches.filter((each) => testApp.node(each).path.startsWith(testApp.node(name).path)).toSorted(),
   )
   expect(new Set(all.map(({ secretary }) => secretary?.name))).toEqual(new Set(items.map(({ secretary }) => secretary?.name)))
 })

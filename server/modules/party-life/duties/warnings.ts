@@ -6,8 +6,8 @@
 import type { listToHelp as contract } from '#contract/party-life/duties'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { heldSegments, plannedGatherings } from '#modules/party-life/meetings'
-import { directlyBelow, namesOf, type SeatHeld, seatsOf, superiorsOf, trailBetween, trailOf } from '#modules/directory/organisations'
-import { type Context, type Node, Scope, sql, wrongCursor } from '#platform'
+import { directlyBelow, namesOf, type SeatHeld, seatsOf, superiorsOf, trailBetween, ancestorsOf } from '#modules/directory/organisations'
+import { type Context, type Node, Scope, sql, invalidCursor } from '#platform'
 import { addDays, addMonths, count, dayOf, helpFor } from '#rules'
 import { named } from './read.ts'
 
@@ -64,7 +64,7 @@ async function listMissed(ctx: Context, node: Node, order: Order, after: string,
 
 export async function listToHelp(ctx: Context, node: Node, query: QueryOf<typeof contract>): Promise<ReturnsOf<typeof contract>> {
   const after = query.cursor === undefined ? '' : Buffer.from(query.cursor, 'base64url').toString()
-  if (!/^([0-9a-z]+\/)*$/.test(after)) throw wrongCursor()
+  if (!/^([0-9a-z]+\/)*$/.test(after)) throw invalidCursor()
   const rows = await listMissed(ctx, node, query.order, after, query.limit + 1)
   const groups = [...Map.groupBy(rows, ({ path }) => path)]
   const shown = groups.slice(0, query.limit)
@@ -96,7 +96,7 @@ export async function listToHelp(ctx: Context, node: Node, query: QueryOf<typeof
         const short = notValid.some((s) => s.organisationId === organisationId && s.kind === rule.kind && within(s.heldOn))
         return { ruleId, ...rule, period, periodStart, periodEnd, help: helpFor(rule.kind, own, short, periodEnd >= dayOf(ctx.now)) }
       })
-      const below = trailOf(path, superiors).filter((superior) => superior.path.length > node.path.length)
+      const below = ancestorsOf(path, superiors).filter((superior) => superior.path.length > node.path.length)
       const [toRing] = [...below, { id: organisationId, name: organisationName }].flatMap(({ id, name }) => {
         const secretary = secretaries.get(id)
         return secretary === undefined

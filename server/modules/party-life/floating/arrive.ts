@@ -1,6 +1,6 @@
 /** 报到 at a host, by the code of the pass or its number; whoever chooses the host themselves takes the step (steps.ts). */
 import { verify, type Verdict } from '#pass'
-import { attempt, cannot, type Context, type DomainError, hashOf, type Node, type Services, sql, wrong } from '#platform'
+import { rateLimit, domainError, type Context, type DomainError, hashOf, type Node, type Services, sql, validationError } from '#platform'
 import { dayOf } from '#rules'
 import { findAt, registrationAt } from './parties.ts'
 import { coSign } from './passes.ts'
@@ -29,7 +29,7 @@ export const shownBy = (ctx: Context, copyId: string): Promise<Shown | undefined
 const numberShape = /^(Z?)(\d{6})-?(\d{4})-?(\d{4})$/i
 
 const refusedAs = ({ sentence, next }: Verdict) =>
-  wrong('PASS_REFUSED', 'body.presented', `${sentence.zh}${next.zh}`, `${sentence.en} ${next.en}`)
+  validationError('PASS_REFUSED', 'body.presented', `${sentence.zh}${next.zh}`, `${sentence.en} ${next.en}`)
 
 /**
  * Whose pass or letter has this number, and what it was worth on that day; undefined when it is nobody's, or no number.
@@ -43,7 +43,7 @@ export async function shownByNumber(
 ): Promise<Shown | undefined> {
   const [, letter = '', county = '', ...rest] = numberShape.exec(presented) ?? []
   if (county === '') return undefined
-  await attempt(ctx, 'pass-number', secrets.passing('pass-number', ctx.account.id), 60, 3600)
+  await rateLimit(ctx, 'pass-number', secrets.passing('pass-number', ctx.account.id), 60, 3600)
   const number = `${letter.toUpperCase()}${[county, ...rest].join('-')}`
   const found = await ctx.find(sql<Shown>`select * from floating.of_number(${county}, ${number})`)
   return found?.passState === 'ACTIVE' && found.validUntil < on ? { ...found, passState: 'EXPIRED' } : found
@@ -54,7 +54,7 @@ async function find(ctx: Context, services: Services, presented: string): Promis
   if (numberShape.test(presented)) {
     const found = await shownByNumber(ctx, services, presented, dayOf(ctx.now))
     if (found !== undefined) return found
-    throw wrong('PASS_REFUSED', 'body.presented', '没有这个证号，请核对后再输。', 'There is no pass of this number; check it.')
+    throw validationError('PASS_REFUSED', 'body.presented', '没有这个证号，请核对后再输。', 'There is no pass of this number; check it.')
   }
   const verdict = await verify(presented, await trustNow(ctx, services), ctx.now)
   // Somebody at a counter is looked in the eye: a copy without the phone's proof is enough to report in.
@@ -68,7 +68,7 @@ async function find(ctx: Context, services: Services, presented: string): Promis
 
 /** A pass that is none any more, and what to do: each reason has its own words. */
 export function ended({ passState, state }: Shown): DomainError {
-  const says = (zh: string, en: string) => wrong('PASS_REFUSED', 'body.presented', zh, en)
+  const says = (zh: string, en: string) => validationError('PASS_REFUSED', 'body.presented', zh, en)
   if (state === 'RETURNED')
     return says('此人已经返回流出地，证已查验；再外出请先在家乡登记。', 'They have returned home; a new absence is registered there first.')
   if (passState === 'SUSPENDED')
@@ -110,7 +110,7 @@ export async function takeInAt(
   moveOf({ state: shown.state, passState: 'ACTIVE' }, 'REPORT_IN', ['HOST'])
   const { taken } = await ctx.get(sql<{ taken: boolean }>`
     select floating.take_in(${county}, ${registrationId}, ${host.county}, ${host.id}, ${host.path}, ${on}) as taken`)
-  if (!taken) throw cannot('WRONG_STATE', '此人刚刚在别处报到了，请刷新后再看。', 'They have just reported in elsewhere; look again.')
+  if (!taken) throw domainError('WRONG_STATE', '此人刚刚在别处报到了，请刷新后再看。', 'They have just reported in elsewhere; look again.')
   const stored = await registrationAt(ctx, host, registrationId)
   const now = await recordStep(ctx, stored, step)
   await coSign(ctx, stored, host, on)

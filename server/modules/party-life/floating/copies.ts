@@ -4,7 +4,7 @@ import type { z } from 'zod'
 import type * as contract from '#contract/party-life/passes'
 import { findNode } from '#modules/directory/organisations'
 import { kidOf, passText, signPass, signTwin } from '#pass'
-import { type Context, DomainError, insert, type Secrets, sentAgain, sql, inTurn } from '#platform'
+import { type Context, DomainError, insert, type Secrets, checkIdempotency, sql, advisoryLock } from '#platform'
 import { addDays } from '#rules'
 import { signerOf } from './keys.ts'
 import { refuseTaken } from './rows.ts'
@@ -30,7 +30,7 @@ export async function findCopy(
 ): Promise<Copy | undefined> {
   const known = await ctx.find(sql<Omit<Copy, 'validUntil'> & { key: string | null }>`
     select id, pass_id, kind, text, twin, key_thumbprint as key from floating.copy where county = ${county} and id = ${copyId}`)
-  if (sentAgain(known, { passId, key }, {}) === undefined || known === undefined) return undefined
+  if (checkIdempotency(known, { passId, key }, {}) === undefined || known === undefined) return undefined
   const { key: _key, ...copy } = known
   return { ...copy, validUntil }
 }
@@ -40,7 +40,7 @@ const tries = 12
 
 /** A free place by chance; a list that is nearly full makes way for the next. */
 async function freePlace(ctx: Context, county: string): Promise<{ list: number; place: number }> {
-  await inTurn(ctx, `floating.copy ${county}`)
+  await advisoryLock(ctx, `floating.copy ${county}`)
   const { list } = await ctx.get(sql<{ list: number }>`
     select coalesce(max(list), 0) as list from floating.copy where county = ${county}`)
   const places = Array.from({ length: tries }, () => randomInt(listPlaces))

@@ -6,10 +6,10 @@ import type { z } from 'zod'
 import type * as contract from '#contract/party-life/passes'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import { spellPerson } from '#modules/directory/areas'
-import { admitGuest, type Reach, reachOf, idWithoutRecord, storedGathering } from '#modules/party-life/meetings'
+import { admitGuest, type MeetingScope, reachOf, idWithoutRecord, storedGathering } from '#modules/party-life/meetings'
 import { verify } from '#pass'
 import {
-  comesAfter,
+  afterCursor,
   type Context,
   hashOf,
   insert,
@@ -18,11 +18,11 @@ import {
   pageOf,
   Scope,
   type Secrets,
-  sentAgain,
+  checkIdempotency,
   sql,
-  wrong,
+  validationError,
 } from '#platform'
-import { count, dayOf, everywhere } from '#rules'
+import { count, dayOf, nationalDefault } from '#rules'
 import { ended, type Shown, shownBy, shownByNumber } from './arrive.ts'
 import { recordLate } from './participations.ts'
 import { trustNow } from './trust.ts'
@@ -51,7 +51,7 @@ export async function putCheck(
   const hash = hashOf([gatheringId, input])
   const known = await ctx.find(sql<Check & { contentHash: Buffer }>`
     select ${columns}, d.content_hash from floating.door_check d where d.county = ${county} and d.id = ${checkId}`)
-  const before = sentAgain(known, {}, { contentHash: hash })
+  const before = checkIdempotency(known, {}, { contentHash: hash })
   if (before !== undefined) {
     const { contentHash: _hash, ...check } = before
     return check
@@ -64,7 +64,7 @@ export async function putCheck(
       : await shownBy(ctx, verdict.pass.copyId)
   if (admitted && shown !== undefined && verdict.pass === null && said !== '' && !soundsAlike(shown.name, said)) throw ofAnother(said)
   const { elsewhere } = await ctx.get(sql<{ elsewhere: boolean }>`
-    select floating.shown_elsewhere(${verdict.pass?.copyId ?? null}, ${shown?.memberId ?? null}, ${deviceAt}, ${gatheringId}, make_interval(mins => ${count('FLOW-DOOR', 'sameTimeMinutes', everywhere)})) as elsewhere`)
+    select floating.shown_elsewhere(${verdict.pass?.copyId ?? null}, ${shown?.memberId ?? null}, ${deviceAt}, ${gatheringId}, make_interval(mins => ${count('FLOW-DOOR', 'sameTimeMinutes', nationalDefault)})) as elsewhere`)
   const name = verdict.pass?.name ?? said
   const guest = {
     // The same copy is the same guest.
@@ -73,7 +73,7 @@ export async function putCheck(
     capacity: shown === undefined && verdict.pass === null ? ('OBSERVER' as const) : ('FLOW_IN' as const),
   }
   if (admitted && guest.name === '')
-    throw wrong(
+    throw validationError(
       'NAME_NEEDED',
       'body.name',
       '请写下姓名，否则以后没人知道谁来过。',
@@ -95,7 +95,7 @@ export async function putCheck(
 const soundsAlike = (one: string, other: string) => spellPerson(one).pinyin === spellPerson(other).pinyin
 
 const ofAnother = (said: string) =>
-  wrong(
+  validationError(
     'NAME_NEEDED',
     'body.name',
     `这个号码查到的人不叫“${said}”。请看身份证件核对姓名；拿的是别人的证或信，就重新核验，不填号码，只记姓名。`,
@@ -113,7 +113,7 @@ const byNumber = (shown: Shown) =>
 /** On the roster; or, where the record is confirmed already, on the record the three share. */
 async function admit(
   ctx: Context,
-  branch: Reach,
+  branch: MeetingScope,
   gatheringId: string,
   { proved, ...guest }: { memberId: string; name: string; capacity: 'FLOW_IN' | 'OBSERVER'; proved: boolean },
   at: string,
@@ -127,7 +127,7 @@ export async function listChecks(ctx: Context, node: Node, query: QueryOf<typeof
   const rows = await ctx.query(sql<Check & { key: string }>`
     select ${columns}, ${keyOfMoment(sql`d.device_at`)} as key from floating.door_check d
     where ${new Scope(node.path).covers(sql`d.path`)} and ${query.gatheringId === undefined ? sql`true` : sql`d.gathering_id = ${query.gatheringId}`}
-      and ${comesAfter(query.cursor, { at: sql`d.device_at`, id: sql`d.id` })}
+      and ${afterCursor(query.cursor, { at: sql`d.device_at`, id: sql`d.id` })}
     order by d.device_at desc, d.id desc limit ${query.limit + 1}`)
   return pageOf(rows, query.limit)
 }

@@ -17,31 +17,31 @@ import {
   rotateIssuerKey,
   withdrawKey,
 } from '#contract/party-life/passes'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { verify } from '#pass'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { begun, bound, deciding, issued, openStory, registered, shown, type Story, today, trustOf } from '../../../test/floating.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let story: Story
 let province: { kid: string; privateKey: CryptoKey }
 
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256' } as const
 
 beforeAll(async () => {
-  place = await openTestHouse()
+  testApp = await createTestApp()
   const pair = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify'])
   const { x = '', y = '' } = await crypto.subtle.exportKey('jwk', pair.publicKey)
   const key = { kty: 'EC', crv: 'P-256', x, y } as const
   province = { kid: await calculateJwkThumbprint(key), privateKey: pair.privateKey }
-  const department = await place.signIn('ORG_DEPARTMENT', '省委')
-  const params = { organisationId: place.node('省委').id, kid: province.kid }
+  const department = await testApp.signIn('ORG_DEPARTMENT', '省委')
+  const params = { organisationId: testApp.node('省委').id, kid: province.kid }
   const asked = { params, body: { name: '广东省', areaCode: '44', key, since: today } }
-  await agreed(await place.signIn('ORG_DEPARTMENT', '省委'), () => department.call(putPartner, asked))
+  await withApproval(await testApp.signIn('ORG_DEPARTMENT', '省委'), () => department.call(putPartner, asked))
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 beforeEach(async () => {
-  story = await openStory(place)
+  story = await openStory(testApp)
 })
 
 const signed = (content: object, { kid, privateKey } = province, typ = 'yigongli-participations+jws') =>
@@ -59,10 +59,10 @@ const codeOf = ({ body }: { body: unknown }) => (body as { code?: string }).code
 
 test('what a host outside the province recorded counts once, however often its file comes; altered or by a stranger nothing of it is taken', async () => {
   const registrationId = await registered(story, story.memberId, { destination: { areaCode: '441900', place: '东莞', fixed: true } })
-  await issued(place, story, registrationId)
+  await issued(testApp, story, registrationId)
   const { copyId } = await bound(story.member)
   const introduction = await story.secretary.ask(getExchangeFile, { params: { organisationId: story.home, registrationId } })
-  const { certifiers } = place.house.services.secrets
+  const { certifiers } = testApp.app.services.secrets
   const { payload } = await compactVerify(String(introduction.body), await importJWK(certifiers[0]?.publicKey as JWK, 'ES256'))
   expect(new TextDecoder().decode(payload)).toContain('甲村党支部')
 
@@ -92,12 +92,12 @@ test('what a host outside the province recorded counts once, however often its f
 
 test('other software finds keys and revocations of the twin where it says they are', async () => {
   const registrationId = await registered(story, story.memberId)
-  await issued(place, story, registrationId)
+  await issued(testApp, story, registrationId)
   const pair = await crypto.subtle.generateKey(algorithm, false, ['sign', 'verify'])
   const { x = '', y = '' } = await crypto.subtle.exportKey('jwk', pair.publicKey)
   const { twin } = await story.member.call(bindPass, { params: { copyId: randomUUID() }, body: { kty: 'EC', crv: 'P-256', x, y } })
   const [jwt = ''] = twin.split('~')
-  const { issuer, jwks } = await place.stranger.call(getPassIssuer)
+  const { issuer, jwks } = await testApp.stranger.call(getPassIssuer)
   const { iss, status } = decodeJwt<{ status: { status_list: { idx: number; uri: string } } }>(jwt)
   expect(iss).toBe(issuer)
   const key = jwks.keys.find(({ kid }) => kid === decodeProtectedHeader(jwt).kid)
@@ -105,21 +105,21 @@ test('other software finds keys and revocations of the twin where it says they a
   const { idx, uri } = status.status_list
   const [county = '', list = ''] = uri.split('/').slice(-2)
   const now = async () => {
-    const { body } = await place.stranger.ask(getPassStatuses, { params: { county, list: Number(list) } })
+    const { body } = await testApp.stranger.ask(getPassStatuses, { params: { county, list: Number(list) } })
     const text = String(body)
-    const certifier = place.house.services.secrets.certifiers[0]?.publicKey as JWK
+    const certifier = testApp.app.services.secrets.certifiers[0]?.publicKey as JWK
     await compactVerify(text, await importJWK(certifier, 'ES256'))
     const held = decodeJwt<{ status_list: { bits: 2; lst: string } }>(text).status_list
     return StatusList.decompressStatusList(held.lst, held.bits).getStatus(idx)
   }
   expect(await now()).toBe(0)
-  await story.committee.call(takeStep, deciding(place, registrationId, 'REVOKE'))
+  await story.committee.call(takeStep, deciding(testApp, registrationId, 'REVOKE'))
   expect(await now()).toBe(1)
 })
 
 test('one pass shown at two places at once is let in at both by people, and both are told', async () => {
   const registrationId = await registered(story, story.memberId)
-  await issued(place, story, registrationId)
+  await issued(testApp, story, registrationId)
   const phone = await bound(story.member)
   const presented = await shown(phone)
   const checks = []
@@ -136,20 +136,20 @@ test('one pass shown at two places at once is let in at both by people, and both
 
 test('a key that got out is withdrawn without another committee having to issue anything anew', async () => {
   const registrationId = await registered(story, story.memberId)
-  await issued(place, story, registrationId)
+  await issued(testApp, story, registrationId)
   const phone = await bound(story.member)
-  const organisationId = place.node('甲镇党委').id
+  const organisationId = testApp.node('甲镇党委').id
   // Another committee of the same county, with a pass of its own key.
-  const [otherId = ''] = await place.addMembers('丙村党支部', 1)
+  const [otherId = ''] = await testApp.addMembers('丙村党支部', 1)
   const other = {
     ...story,
     secretary: story.hostBranch,
     home: story.branch,
-    committee: await place.signIn('COMMITTEE_ADMIN', '乙镇党委'),
-    member: await place.signIn('MEMBER', '丙村党支部', { memberId: otherId }),
+    committee: await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委'),
+    member: await testApp.signIn('MEMBER', '丙村党支部', { memberId: otherId }),
   }
-  const otherTown = place.node('乙镇党委').id
-  const department = await place.signIn('ORG_DEPARTMENT', '乙县委')
+  const otherTown = testApp.node('乙镇党委').id
+  const department = await testApp.signIn('ORG_DEPARTMENT', '乙县委')
   await department.call(rotateIssuerKey, { params: { organisationId: otherTown, keyId: randomUUID() } })
   const elsewhere = await registered(other, otherId)
   await other.committee.call(takeStep, {
@@ -158,7 +158,7 @@ test('a key that got out is withdrawn without another committee having to issue 
   })
   const otherPhone = await bound(other.member)
   const outcomes = async () => {
-    const trust = await trustOf(place)
+    const trust = await trustOf(testApp)
     return [
       (await verify(await shown(phone), trust, new Date())).outcome,
       (await verify(await shown(otherPhone), trust, new Date())).outcome,

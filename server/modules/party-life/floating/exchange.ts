@@ -9,18 +9,18 @@ import { participationStates } from '#contract/party-life/participations'
 import { Day, Id, line } from '#contract/schemas'
 import { namesOf } from '#modules/directory/organisations'
 import {
-  cannot,
+  domainError,
   type Context,
   type Node,
   findHeader,
   readJson,
   type Secrets,
-  type Sentence,
+  type LocalizedText,
   sql,
   standingAt,
   type TrustedKey,
   trustedKeys,
-  wrong,
+  validationError,
 } from '#platform'
 import { dayOf } from '#rules'
 import { shownBy } from './arrive.ts'
@@ -58,7 +58,11 @@ export async function introduction(ctx: Context, secrets: Secrets, stored: Store
     select c.id, c.text from floating.copy c join floating.pass p on p.county = c.county and p.id = c.pass_id
     where p.county = ${stored.county} and p.registration_id = ${stored.id} and p.state = 'ACTIVE' and c.status = 0 order by c.made_at desc`)
   if (copies.length === 0) {
-    throw cannot('WRONG_STATE', '请先发证，并由本人装进手机或打印纸质证。', 'Issue the pass first, and have it put on a phone or printed.')
+    throw domainError(
+      'WRONG_STATE',
+      '请先发证，并由本人装进手机或打印纸质证。',
+      'Issue the pass first, and have it put on a phone or printed.',
+    )
   }
   const names = await namesOf(ctx, [stored.homeId])
   const { name, reason, areaCode, place, unit, outOn, expectedBackOn } = stored
@@ -80,7 +84,7 @@ export function signFile({ certifiers: [root] }: Secrets, type: string, content:
     .sign(root.privateKey)
 }
 
-const refusal = (code: string, zh: string, en: string) => wrong(code, 'body.file', zh, en)
+const refusal = (code: string, zh: string, en: string) => validationError(code, 'body.file', zh, en)
 
 /** What a partner province has signed, if it is of this type and shape. @throws DomainError EXCHANGE_UNKNOWN, EXCHANGE_DAMAGED, EXCHANGE_CONTENT, EXCHANGE_UNTRUSTED */
 export async function openSigned<Content extends { madeOn: string }>(
@@ -153,7 +157,7 @@ interface Imported {
   from: string
   added: number
   repeated: number
-  left: { why: Sentence; n: number }[]
+  left: { why: LocalizedText; n: number }[]
 }
 
 const reasons = {
@@ -162,7 +166,7 @@ const reasons = {
   BEFORE_TRUST: { zh: '那时还没有与该省互认', en: 'From before that province was a partner' },
   AT_HOME: { zh: '不在外出期间', en: 'Outside the absence' },
   BEFORE_PASS: { zh: '早于发证日期', en: 'Before the pass was issued' },
-} satisfies Record<string, Sentence>
+} satisfies Record<string, LocalizedText>
 
 type Left = keyof typeof reasons
 type Item = z.output<typeof ParticipationFile>['items'][number]

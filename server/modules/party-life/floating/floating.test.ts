@@ -17,7 +17,7 @@ import { getLetter } from '#contract/portal/papers'
 import { bindPass, putDoorCheck } from '#contract/party-life/passes'
 import { getGathering, notifyGathering, putGathering } from '#contract/party-life/meetings'
 import { getMember } from '#contract/directory/members'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { verify } from '#pass'
 import { sql } from '#platform'
 import { addDays, addMonths } from '#rules'
@@ -40,15 +40,15 @@ import {
 } from '../../../test/floating.ts'
 import { readPdf } from '../../../test/pdf.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let story: Story
 
 beforeAll(async () => {
-  place = await openTestHouse()
+  testApp = await createTestApp()
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 beforeEach(async () => {
-  story = await openStory(place)
+  story = await openStory(testApp)
 })
 
 const year = Number(today.slice(0, 4))
@@ -57,7 +57,7 @@ describe('the whole way', () => {
   test('what a guest takes part in at the host is one row for member, home and host, and credited at home', async () => {
     const { member, memberId, secretary, hostBranch, home, branch } = story
     const registrationId = await registered(story, memberId)
-    await issued(place, story, registrationId)
+    await issued(testApp, story, registrationId)
     const phone = await bound(member)
     await takenIn(story, phone)
     await assigned(story, registrationId)
@@ -77,7 +77,7 @@ describe('the whole way', () => {
     })
     expect(check).toMatchObject({ outcome: 'VALID', admitted: true, elsewhere: false })
     await confirmed(story, gatheringId)
-    await place.catchUp()
+    await testApp.catchUp()
     const rows = await Promise.all([
       secretary.call(listParticipations, { params: { organisationId: home }, query: { memberId } }),
       hostBranch.call(listParticipations, { params: { organisationId: branch }, query: { memberId } }),
@@ -111,11 +111,11 @@ describe('the whole way', () => {
   test('at home the member is excused from meetings meanwhile, and their file says where they are', async () => {
     const { member, memberId, secretary, home } = story
     const registrationId = await registered(story, memberId)
-    await place.catchUp()
+    await testApp.catchUp()
     const file = await secretary.call(getMember, { params: { organisationId: home, memberId } })
     expect(file).toMatchObject({ mobility: 'FLOW_OUT' })
     expect(file.flowDestination).toContain('某某工地')
-    await issued(place, story, registrationId)
+    await issued(testApp, story, registrationId)
     await takenIn(story, await bound(member))
     const params = { organisationId: home, gatheringId: randomUUID() }
     const segments = [{ id: randomUUID(), kind: 'GENERAL_MEETING' as const }]
@@ -129,7 +129,7 @@ describe('the whole way', () => {
       params: { organisationId: home, registrationId, stepId: randomUUID() },
       body: { action: 'RETURN', on: today, note: '查验' },
     })
-    await place.catchUp()
+    await testApp.catchUp()
     expect(await secretary.call(getMember, { params: { organisationId: home, memberId } })).toMatchObject({
       mobility: 'RESIDENT',
       flowDestination: '',
@@ -162,7 +162,7 @@ describe('registering', () => {
 
   test('a short absence is advised a letter, a fixed place a transfer, and three who leave together a branch of their own', async () => {
     const { secretary, home } = story
-    const ids = await place.addMembers('甲村党支部', 3)
+    const ids = await testApp.addMembers('甲村党支部', 3)
     const short = await registered(story, story.memberId, {
       expectedBackOn: addMonths(ago(40), 3),
       destination: { areaCode: '530302', fixed: false },
@@ -191,26 +191,26 @@ describe('the pass', () => {
   test('is one at a time: a new one ends the old one and its copies', async () => {
     const { member, memberId } = story
     const registrationId = await registered(story, memberId)
-    await issued(place, story, registrationId)
+    await issued(testApp, story, registrationId)
     const old = await bound(member)
-    expect((await verify(await shown(old), await trustOf(place), new Date())).outcome).toBe('VALID')
-    await issued(place, story, registrationId)
-    expect((await verify(await shown(old), await trustOf(place), new Date())).outcome).toBe('REVOKED')
+    expect((await verify(await shown(old), await trustOf(testApp), new Date())).outcome).toBe('VALID')
+    await issued(testApp, story, registrationId)
+    expect((await verify(await shown(old), await trustOf(testApp), new Date())).outcome).toBe('REVOKED')
     const fresh = await bound(member)
-    expect((await verify(await shown(fresh), await trustOf(place), new Date())).outcome).toBe('VALID')
+    expect((await verify(await shown(fresh), await trustOf(testApp), new Date())).outcome).toBe('VALID')
   })
 
   test('suspended, resumed, revoked: the list says so from then on', async () => {
     const { member, memberId, committee } = story
     const registrationId = await registered(story, memberId)
-    await issued(place, story, registrationId)
+    await issued(testApp, story, registrationId)
     const phone = await bound(member)
-    const outcome = async () => (await verify(await shown(phone), await trustOf(place), new Date())).outcome
-    await committee.call(takeStep, deciding(place, registrationId, 'SUSPEND'))
+    const outcome = async () => (await verify(await shown(phone), await trustOf(testApp), new Date())).outcome
+    await committee.call(takeStep, deciding(testApp, registrationId, 'SUSPEND'))
     expect(await outcome()).toBe('SUSPENDED')
-    await committee.call(takeStep, deciding(place, registrationId, 'RESUME'))
+    await committee.call(takeStep, deciding(testApp, registrationId, 'RESUME'))
     expect(await outcome()).toBe('VALID')
-    await committee.call(takeStep, deciding(place, registrationId, 'REVOKE'))
+    await committee.call(takeStep, deciding(testApp, registrationId, 'REVOKE'))
     expect(await outcome()).toBe('REVOKED')
     expect(
       (
@@ -225,9 +225,9 @@ describe('the pass', () => {
   test('needs a key of the committee, certified by those above', async () => {
     const { memberId } = story
     const registrationId = await registered(story, memberId)
-    const wrong = await place.signIn('COMMITTEE_ADMIN', '甲县委')
+    const wrong = await testApp.signIn('COMMITTEE_ADMIN', '甲县委')
     const refusal = await wrong.refusal(takeStep, {
-      params: { organisationId: place.node('甲县委').id, registrationId, stepId: randomUUID() },
+      params: { organisationId: testApp.node('甲县委').id, registrationId, stepId: randomUUID() },
       body: { action: 'ISSUE', on: today },
     })
     expect(refusal.code).toBe('ISSUER_KEY_NEEDED')
@@ -238,7 +238,7 @@ describe('at the host', () => {
   test('reported in by the number at a counter; a pass that was revoked is refused with what to do', async () => {
     const { memberId, committee, hostCommittee, host, secretary, home } = story
     const registrationId = await registered(story, memberId)
-    await issued(place, story, registrationId)
+    await issued(testApp, story, registrationId)
     const { pass } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
     const arrive = (presented: string) =>
       ({ params: { organisationId: host, stepId: randomUUID() }, body: { presented, on: today } }) as const
@@ -246,14 +246,14 @@ describe('at the host', () => {
     expect((await hostCommittee.refusal(takeIn, arrive('https://example.com'))).code).toBe('PASS_REFUSED')
     const done = await hostCommittee.call(takeIn, arrive(pass?.number ?? ''))
     expect(done).toMatchObject({ state: 'REPORTED_IN', hostId: host, may: expect.arrayContaining(['ASSIGN', 'MOVE', 'CONTACT']) })
-    await committee.call(takeStep, deciding(place, registrationId, 'REVOKE'))
+    await committee.call(takeStep, deciding(testApp, registrationId, 'REVOKE'))
     expect((await hostCommittee.refusal(takeIn, arrive(pass?.number ?? ''))).code).toBe('PASS_REFUSED')
   })
 
   test('a host that says the member has moved on no longer sees them; home still does', async () => {
     const { member, memberId, hostCommittee, host, secretary, home } = story
     const registrationId = await registered(story, memberId)
-    await issued(place, story, registrationId)
+    await issued(testApp, story, registrationId)
     await takenIn(story, await bound(member))
     await assigned(story, registrationId)
     const moved = await hostCommittee.call(takeStep, {
@@ -266,7 +266,7 @@ describe('at the host', () => {
     expect(atHome).toMatchObject({ state: 'MOVED', destination: { place: '另一个工地' }, hostId: null, branchId: null })
     expect(atHome.entries.map(({ action }) => action)).toEqual(expect.arrayContaining(['MOVE', 'ASSIGN', 'REPORT_IN', 'ISSUE']))
     // Was: the host could not see the clocks it set off, and nobody was reminded to report in at the next place.
-    await place.catchUp()
+    await testApp.catchUp()
     const due = await secretary.call(listFloating, { params: { organisationId: home }, query: { clock: 'FLOW-ARRIVE' } })
     expect(due.items.map(({ id }) => id)).toContain(registrationId)
   })
@@ -274,16 +274,16 @@ describe('at the host', () => {
   test('the member reads and attends what the host branch does, until they leave it', async () => {
     const { member, memberId, branch } = story
     const registrationId = await registered(story, memberId)
-    await issued(place, story, registrationId)
+    await issued(testApp, story, registrationId)
     await takenIn(story, await bound(member))
     await assigned(story, registrationId)
-    const posts = await place.inside((ctx) => place.house.services.identity.posts(ctx, member.accountId))
+    const posts = await testApp.inside((ctx) => testApp.app.services.identity.posts(ctx, member.accountId))
     expect(posts.map(({ role, node }) => [role, node.id])).toContainEqual(['GUEST', branch])
     await member.call(takeMyStep, {
       params: { registrationId, stepId: randomUUID() },
       body: { action: 'MOVE', on: today, destination: { areaCode: '530302', place: '', unit: '', fixed: false } },
     })
-    const after = await place.inside((ctx) => place.house.services.identity.posts(ctx, member.accountId))
+    const after = await testApp.inside((ctx) => testApp.app.services.identity.posts(ctx, member.accountId))
     expect(after.map(({ role }) => role)).not.toContain('GUEST')
     expect((await member.call(getMyFloating)).registration).toMatchObject({ state: 'MOVED' })
   })
@@ -291,7 +291,7 @@ describe('at the host', () => {
   test('whoever is admitted takes part, whatever the pass said; after the record is confirmed too', async () => {
     const { member, memberId, hostBranch, hostRecorder, branch, secretary, home } = story
     const registrationId = await registered(story, memberId)
-    await issued(place, story, registrationId)
+    await issued(testApp, story, registrationId)
     const phone = await bound(member)
     const gatheringId = await begun(story)
     // A copy without the phone's proof is the word of whoever stands at the door, who then does not confirm.
@@ -321,7 +321,7 @@ describe('at the host', () => {
         admitted: true,
       },
     })
-    await place.catchUp()
+    await testApp.catchUp()
     const { items } = await secretary.call(listParticipations, { params: { organisationId: home }, query: { memberId } })
     expect(items).toHaveLength(2)
     expect(items.map((item) => item.gatheringId)).toEqual(expect.arrayContaining([gatheringId, other]))
@@ -340,7 +340,7 @@ describe('at the host', () => {
   test('at the door a typed number is looked up; of whom nothing shown tells, the name is written down', async () => {
     const { memberId, hostRecorder, hostBranch, branch, secretary, home } = story
     const registrationId = await registered(story, memberId)
-    await issued(place, story, registrationId)
+    await issued(testApp, story, registrationId)
     const { pass } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
     const gatheringId = await begun(story)
     const check = (presented: string, name: string) =>
@@ -373,7 +373,7 @@ describe('at the host', () => {
     const arrival = { params: { organisationId: host, stepId: randomUUID() }, body: { presented, on: today } }
     expect(await hostCommittee.refusal(takeIn, arrival), 'to belong there takes a pass').toMatchObject({ code: 'WRONG_STATE' })
     await confirmed(story, gatheringId)
-    await place.catchUp()
+    await testApp.catchUp()
     const { items } = await secretary.call(listParticipations, { params: { organisationId: home }, query: { memberId } })
     expect(items).toMatchObject([{ gatheringId, attendance: 'PRESENT' }])
   })
@@ -383,7 +383,7 @@ describe('at the host', () => {
   test('a number is that of one person, at one place, and at home they are a member', async () => {
     const { memberId, hostRecorder, hostBranch, branch, secretary, home } = story
     const registrationId = await registered(story, memberId)
-    await issued(place, story, registrationId)
+    await issued(testApp, story, registrationId)
     const { pass, name } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
     const presented = pass?.number ?? ''
     const check = (person: Person, organisationId: string, gatheringId: string, said: string) =>
@@ -406,7 +406,7 @@ describe('at the host', () => {
   test('a typed number says at the door what has become of the pass', async () => {
     const { memberId, committee, hostBranch, hostCommittee, branch, host, secretary, home } = story
     const registrationId = await registered(story, memberId)
-    const passId = await issued(place, story, registrationId)
+    const passId = await issued(testApp, story, registrationId)
     const { pass } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
     const presented = pass?.number ?? ''
     const gatheringId = await begun(story)
@@ -415,9 +415,9 @@ describe('at the host', () => {
       const check = await hostBranch.call(putDoorCheck, { params, body: { presented, deviceAt: deviceAt.toISOString(), admitted: false } })
       return check.sentence.zh
     }
-    const set = (action: 'SUSPEND' | 'RESUME' | 'REVOKE') => committee.call(takeStep, deciding(place, registrationId, action))
+    const set = (action: 'SUSPEND' | 'RESUME' | 'REVOKE') => committee.call(takeStep, deciding(testApp, registrationId, action))
     const until = (day: string) =>
-      place.inside((ctx) => ctx.query(sql`update floating.pass set issued_on = ${ago(60)}, valid_until = ${day} where id = ${passId}`))
+      testApp.inside((ctx) => ctx.query(sql`update floating.pass set issued_on = ${ago(60)}, valid_until = ${day} where id = ${passId}`))
     expect(await said()).toContain('按证号查到')
     await until(ago(1))
     expect(await said()).toContain('已经到期')
@@ -435,11 +435,11 @@ describe('at the host', () => {
   test('a disputed row is answered by the host in sight of all three', async () => {
     const { member, memberId, hostBranch, branch, secretary, home } = story
     const registrationId = await registered(story, memberId)
-    await issued(place, story, registrationId)
+    await issued(testApp, story, registrationId)
     await takenIn(story, await bound(member))
     await assigned(story, registrationId)
     await confirmed(story, await begun(story))
-    await place.catchUp()
+    await testApp.catchUp()
     const { participations } = await member.call(getMyLedger, { params: { year } })
     const [row] = participations
     expect(row).toMatchObject({ attendance: 'ABSENT' })
@@ -465,7 +465,7 @@ describe('at the host', () => {
     expect(seen[0].items).toEqual([answered])
     expect(seen[1].items).toEqual([answered])
     // Seen to fail: the row said that he had been there, and his registration that nothing was on record.
-    await place.catchUp()
+    await testApp.catchUp()
     const { state, clocks } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
     expect(state).toBe('PARTICIPATING')
     expect(clocks.find(({ ruleId }) => ruleId === 'FLOW-RADAR')?.sentence.zh).toContain(`最近一次参加是${today}`)

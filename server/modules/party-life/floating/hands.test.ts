@@ -14,9 +14,9 @@ import { getMember, putStanding } from '#contract/directory/members'
 import type { BodyIn } from '#contract/operation'
 import { answerDispute, disputeParticipation, getMyLedger, putOpinion } from '#contract/party-life/participations'
 import { bindPass, rotateIssuerKey } from '#contract/party-life/passes'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import {
   ago,
   assigned,
@@ -33,81 +33,81 @@ import {
   today,
 } from '../../../test/floating.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let story: Story
 let town: string
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  story = await openStory(place)
-  town = place.node('甲镇党委').id
+  testApp = await createTestApp()
+  story = await openStory(testApp)
+  town = testApp.node('甲镇党委').id
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
-const issue = (registrationId: string) => deciding(place, registrationId, 'ISSUE', ago(1))
+const issue = (registrationId: string) => deciding(testApp, registrationId, 'ISSUE', ago(1))
 
 test('who registered an absence does not issue the pass; another of the committee does', async () => {
-  const [memberId = ''] = await place.addMembers('甲村党支部', 1)
+  const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
   const registrationId = randomUUID()
   await story.committee.call(putRegistration, { params: { organisationId: town, registrationId }, body: departure(memberId) })
   const refused = await story.committee.refusal(takeStep, issue(registrationId))
   expect(refused).toMatchObject({ code: 'SAME_PERSON' })
-  const colleague = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '刘德芳' })
+  const colleague = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '刘德芳' })
   expect((await story.committee.refusal(takeStep, issue(registrationId))).detail).toContain('刘德芳')
   expect(await colleague.call(takeStep, issue(registrationId))).toMatchObject({ pass: { state: 'ACTIVE' } })
 })
 
 test('nobody issues or resumes a pass of their own', async () => {
-  const [memberId = ''] = await place.addMembers('甲村党支部', 1)
-  const clerk = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { memberId })
+  const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
+  const clerk = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { memberId })
   const registrationId = await registered(story, memberId)
   expect(await clerk.refusal(takeStep, issue(registrationId))).toMatchObject({ code: 'SAME_PERSON' })
-  await issued(place, story, registrationId)
-  await story.committee.call(takeStep, deciding(place, registrationId, 'SUSPEND'))
-  expect(await clerk.refusal(takeStep, deciding(place, registrationId, 'RESUME'))).toMatchObject({ code: 'SAME_PERSON' })
+  await issued(testApp, story, registrationId)
+  await story.committee.call(takeStep, deciding(testApp, registrationId, 'SUSPEND'))
+  expect(await clerk.refusal(takeStep, deciding(testApp, registrationId, 'RESUME'))).toMatchObject({ code: 'SAME_PERSON' })
 })
 
 // Was: its holder, secretary of his own branch, declared himself lost and found, and reported in at a host.
 test('a suspended pass is woken by its committee alone, and nobody reports in with it', async () => {
   const { secretary, committee, home, branch } = story
-  const [memberId = ''] = await place.addMembers('甲村党支部', 1)
-  const member = await place.signIn('MEMBER', '甲村党支部', { memberId })
+  const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
+  const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId })
   const registrationId = await registered(story, memberId)
-  await issued(place, story, registrationId)
-  await committee.call(takeStep, deciding(place, registrationId, 'SUSPEND'))
+  await issued(testApp, story, registrationId)
+  await committee.call(takeStep, deciding(testApp, registrationId, 'SUSPEND'))
   const take = (body: Omit<BodyIn<typeof takeStep>, 'on'>) =>
     secretary.call(takeStep, { params: { organisationId: home, registrationId, stepId: randomUUID() }, body: { on: today, ...body } })
   for (const how of ['PHONE', 'VISIT', 'FAMILY'] as const) await take({ action: 'CONTACT', how })
   await take({ action: 'LOSE', note: '找过' })
-  await place.catchUp()
+  await testApp.catchUp()
   const { changes } = await secretary.call(getMember, { params: { organisationId: home, memberId } })
   expect(changes.at(-1)).toMatchObject({ kind: 'LOST_CONTACT', paper: '流动党员登记' })
   expect(await take({ action: 'FIND', note: '来电' })).toMatchObject({ state: 'MOVED', pass: { state: 'SUSPENDED' } })
   const reporting = { params: { registrationId, stepId: randomUUID() }, body: { action: 'REPORT_IN' as const, on: today, hostId: branch } }
   expect(await member.refusal(takeMyStep, reporting)).toMatchObject({ code: 'WRONG_STATE' })
-  expect(await committee.call(takeStep, deciding(place, registrationId, 'RESUME'))).toMatchObject({ pass: { state: 'ACTIVE' } })
+  expect(await committee.call(takeStep, deciding(testApp, registrationId, 'RESUME'))).toMatchObject({ pass: { state: 'ACTIVE' } })
   await take({ action: 'LOSE', note: '又找过' })
   expect(await take({ action: 'FIND', note: '来电' })).toMatchObject({ pass: { state: 'ACTIVE' } })
 })
 
 // Was: of three passes issued at once one stayed good that the platform took for closed, and nobody could take it back.
 test('of passes issued at once the last one is the pass, and is taken back', async () => {
-  const [memberId = ''] = await place.addMembers('甲村党支部', 1)
+  const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
   const registrationId = await registered(story, memberId)
   for (let n = 0; n < 5; n += 1) {
-    await Promise.all([1, 2, 3].map(() => story.committee.call(takeStep, deciding(place, registrationId, 'ISSUE'))))
-    expect(await story.committee.call(takeStep, deciding(place, registrationId, 'REVOKE'))).toMatchObject({ pass: { state: 'REVOKED' } })
+    await Promise.all([1, 2, 3].map(() => story.committee.call(takeStep, deciding(testApp, registrationId, 'ISSUE'))))
+    expect(await story.committee.call(takeStep, deciding(testApp, registrationId, 'REVOKE'))).toMatchObject({ pass: { state: 'REVOKED' } })
   }
 })
 
 test('a guest who leads the branch that took them in neither answers their own dispute nor writes the opinion on themselves', async () => {
   const registrationId = await registered(story, story.memberId)
-  await issued(place, story, registrationId)
+  await issued(testApp, story, registrationId)
   await takenIn(story, await bound(story.member))
   await assigned(story, registrationId)
-  const leading = await place.signIn('BRANCH_SECRETARY', '丙村党支部', { memberId: story.memberId })
+  const leading = await testApp.signIn('BRANCH_SECRETARY', '丙村党支部', { memberId: story.memberId })
   await confirmed(story, await begun(story))
-  await place.catchUp()
+  await testApp.catchUp()
   const year = Number(today.slice(0, 4))
   const { participations } = await story.member.call(getMyLedger, { params: { year } })
   const participationId = participations[0]?.id ?? ''
@@ -121,15 +121,15 @@ test('a guest who leads the branch that took them in neither answers their own d
 
 // Was: the pass of somebody who had been expelled stayed good, and the host made them a guest of its branch.
 test('whoever is no member any more has no pass and no place at a host', async () => {
-  const [memberId = ''] = await place.addMembers('甲村党支部', 1)
-  const member = await place.signIn('MEMBER', '甲村党支部', { memberId })
+  const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
+  const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId })
   const registrationId = await registered(story, memberId)
-  await issued(place, story, registrationId)
+  await issued(testApp, story, registrationId)
   await takenIn(story, await bound(member))
   const params = { organisationId: story.home, memberId }
   const body = { stage: 'FULL', membership: 'TERMINATED', reason: '录错了' } as const
-  await agreed(story.committee, () => story.secretary.call(putStanding, { params, body }))
-  await place.catchUp()
+  await withApproval(story.committee, () => story.secretary.call(putStanding, { params, body }))
+  await testApp.catchUp()
   await expect(assigned(story, registrationId)).rejects.toThrow('was refused')
   const seen = { params: { organisationId: story.home, registrationId } }
   expect(await story.secretary.call(getRegistration, seen)).toMatchObject({ state: 'CLOSED', pass: { state: 'REVOKED' } })
@@ -137,10 +137,10 @@ test('whoever is no member any more has no pass and no place at a host', async (
 
 // Was: a secretary who went away wrote his own letter, said that he had been in touch with himself, and inspected himself on return.
 test('who leads the branch is looked after by the superior, or by another who leads it', async () => {
-  const small = place.node('乙村党支部').id
-  const [memberId = ''] = await place.addMembers('乙村党支部', 1)
-  await place.inside((ctx) => ctx.query(sql`update platform.post set until_day = platform.today() - 1 where node_id = ${small}`))
-  const leading = await place.signIn('BRANCH_SECRETARY', '乙村党支部', { memberId })
+  const small = testApp.node('乙村党支部').id
+  const [memberId = ''] = await testApp.addMembers('乙村党支部', 1)
+  await testApp.inside((ctx) => ctx.query(sql`update platform.post set until_day = platform.today() - 1 where node_id = ${small}`))
+  const leading = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部', { memberId })
   const registrationId = randomUUID()
   const body = departure(memberId, { outOn: ago(10), expectedBackOn: today })
   await leading.call(putRegistration, { params: { organisationId: small, registrationId }, body })
@@ -164,7 +164,7 @@ test('who leads the branch is looked after by the superior, or by another who le
   const step = taking('CERTIFY')
   await story.committee.call(takeStep, { ...step, params: { ...step.params, organisationId: town } })
   expect(await asked(story.committee)).toEqual(['NAME_CONTACT', 'RETURN'])
-  const deputy = await place.signIn('BRANCH_SECRETARY', '乙村党支部')
+  const deputy = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
   expect([await asked(deputy), await asked(story.committee)]).toEqual([['NAME_CONTACT', 'RETURN'], []])
   expect(await deputy.call(takeStep, taking('RETURN'))).toMatchObject({ state: 'RETURNED' })
 })
@@ -173,8 +173,8 @@ test('who leads the branch is looked after by the superior, or by another who le
 test('an id is one registration and one copy in the whole province', async () => {
   const { hostBranch, hostCommittee, host, branch } = story
   const people = async (home: string) => {
-    const [memberId = ''] = await place.addMembers(home, 1)
-    return { memberId, person: await place.signIn('MEMBER', home, { memberId }) }
+    const [memberId = ''] = await testApp.addMembers(home, 1)
+    return { memberId, person: await testApp.signIn('MEMBER', home, { memberId }) }
   }
   const [here, there] = [await people('甲村党支部'), await people('丙村党支部')]
   const registrationId = await registered(story, here.memberId)
@@ -183,11 +183,11 @@ test('an id is one registration and one copy in the whole province', async () =>
   const { memberId: _memberId, ...own } = departure(there.memberId)
   expect(await there.person.refusal(registerMyself, { params: { registrationId }, body: own })).toMatchObject({ code: 'ID_TAKEN' })
 
-  await issued(place, story, registrationId)
+  await issued(testApp, story, registrationId)
   const { copyId } = await bound(here.person)
   const elsewhere = randomUUID()
   await hostBranch.call(putRegistration, { ...again, params: { organisationId: branch, registrationId: elsewhere } })
-  const department = await place.signIn('ORG_DEPARTMENT', '乙县委')
+  const department = await testApp.signIn('ORG_DEPARTMENT', '乙县委')
   await department.call(rotateIssuerKey, { params: { organisationId: host, keyId: randomUUID() } })
   const pass = { action: 'ISSUE' as const, on: ago(1) }
   await hostCommittee.call(takeStep, { params: { organisationId: host, registrationId: elsewhere, stepId: randomUUID() }, body: pass })
@@ -202,7 +202,7 @@ test('of two who register under one id at once one is refused', async () => {
   const { memberId: _memberId, ...body } = departure('')
   for (let n = 0; n < 4; n += 1) {
     const members = await Promise.all(
-      homes.map(async (home) => place.signIn('MEMBER', home, { memberId: (await place.addMembers(home, 1))[0] ?? '' })),
+      homes.map(async (home) => testApp.signIn('MEMBER', home, { memberId: (await testApp.addMembers(home, 1))[0] ?? '' })),
     )
     const asked = { params: { registrationId: randomUUID() }, body }
     const answers = await Promise.all(members.map((member) => member.ask(registerMyself, asked)))

@@ -11,7 +11,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getRegistration, putRegistration, takeIn, takeStep } from '#contract/party-life/floating'
 import { putDoorCheck } from '#contract/party-life/passes'
 import { listParticipations } from '#contract/party-life/participations'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { verify } from '#pass'
 import { sql } from '#platform'
 import {
@@ -28,13 +28,13 @@ import {
   trustOf,
 } from '../../../test/floating.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let story: Story
 beforeAll(async () => {
-  place = await openTestHouse()
-  story = await openStory(place)
+  testApp = await createTestApp()
+  story = await openStory(testApp)
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const actions = [
   'REGISTER',
@@ -108,7 +108,7 @@ async function act(world: World, action: Action): Promise<void> {
       return
     }
     case 'ISSUE': {
-      const issue = deciding(place, registrationId, 'ISSUE')
+      const issue = deciding(testApp, registrationId, 'ISSUE')
       await attempt(committee.ask(takeStep, issue))
       // Sent again, the answer having been lost.
       await attempt(committee.ask(takeStep, issue))
@@ -125,7 +125,7 @@ async function act(world: World, action: Action): Promise<void> {
     case 'SUSPEND':
     case 'RESUME':
     case 'REVOKE':
-      await attempt(committee.ask(takeStep, deciding(place, registrationId, action)))
+      await attempt(committee.ask(takeStep, deciding(testApp, registrationId, action)))
       return
     case 'REPORT_IN':
       if (world.phone === undefined) return
@@ -177,7 +177,7 @@ async function act(world: World, action: Action): Promise<void> {
       return
     }
     case 'CATCH_UP':
-      await place.catchUp()
+      await testApp.catchUp()
   }
 }
 
@@ -190,7 +190,7 @@ async function send(world: World, who: Person, organisationId: string): Promise<
 
 /** What must hold at any moment. */
 async function judge(world: World): Promise<void> {
-  const { good, open } = await place.inside((ctx) =>
+  const { good, open } = await testApp.inside((ctx) =>
     ctx.get(sql<{ good: number; open: number }>`
       select (select count(*)::int from floating.pass where member_id = ${world.memberId} and state in ('ACTIVE', 'SUSPENDED')) as good,
         (select count(*)::int from floating.registration where member_id = ${world.memberId} and state not in ('RETURNED', 'CLOSED')) as open`),
@@ -206,7 +206,7 @@ async function judge(world: World): Promise<void> {
   expect(registration.hostId !== null).toBe(hosted)
   if (registration.state === 'ASSIGNED' || registration.state === 'PARTICIPATING') expect(registration.branchId).not.toBeNull()
   // What a stranger's phone says is what the committee says.
-  const trust = await trustOf(place)
+  const trust = await trustOf(testApp)
   const outcomes = []
   for (const phone of world.phones) outcomes.push((await verify(await shown(phone), trust, new Date())).outcome)
   expect(outcomes.filter((outcome) => outcome === 'VALID').length).toBeLessThanOrEqual(1)
@@ -218,7 +218,7 @@ async function judge(world: World): Promise<void> {
 /** Once everything has arrived: each gathering they were let in to is one row, and there is no other. */
 async function judgeParticipations(world: World): Promise<void> {
   if (world.gatheringId !== undefined) await confirmed(story, world.gatheringId)
-  await place.catchUp()
+  await testApp.catchUp()
   const { items } = await story.secretary.call(listParticipations, {
     params: { organisationId: story.home },
     query: { memberId: world.memberId },
@@ -244,8 +244,8 @@ const histories = fc.oneof(
 test('no history leaves two passes, a member in the air, or something counted twice or lost', async () => {
   await fc.assert(
     fc.asyncProperty(histories, async (history) => {
-      const [memberId = ''] = await place.addMembers('甲村党支部', 1)
-      const world = new World(await place.signIn('MEMBER', '甲村党支部', { memberId }), memberId)
+      const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
+      const world = new World(await testApp.signIn('MEMBER', '甲村党支部', { memberId }), memberId)
       for (const action of history) {
         await act(world, action)
         await judge(world)
@@ -257,12 +257,12 @@ test('no history leaves two passes, a member in the air, or something counted tw
 }, 240_000)
 
 test('two hosts that scan the same pass at the same moment: one takes the member in', async () => {
-  const [memberId = ''] = await place.addMembers('甲村党支部', 1)
-  const world = new World(await place.signIn('MEMBER', '甲村党支部', { memberId }), memberId)
+  const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
+  const world = new World(await testApp.signIn('MEMBER', '甲村党支部', { memberId }), memberId)
   for (const action of ['REGISTER', 'ISSUE', 'BIND'] as const) await act(world, action)
   const { phone } = world
   if (phone === undefined) throw new Error('no phone')
-  const other = await place.signIn('BRANCH_SECRETARY', '丙村党支部')
+  const other = await testApp.signIn('BRANCH_SECRETARY', '丙村党支部')
   const presented = await shown(phone)
   const asked = (who: Person, organisationId: string) =>
     who.ask(takeIn, { params: { organisationId, stepId: randomUUID() }, body: { presented, on: today } })

@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/participations'
 import { type Context, type Node, Scope, sql } from '#platform'
-import { addDays, cite, dayOf, homeSeason, springFestival, type When } from '#rules'
+import { addDays, cite, dayOf, homeSeason, springFestival, type RuleContext } from '#rules'
 import { creditsBetween } from './ledger.ts'
 import { listOf } from './participations.ts'
 import { select, isOver } from './rows.ts'
@@ -12,7 +12,7 @@ type Homecoming = z.output<typeof contract.getHomecoming.returns>
 const most = 200
 
 /** The season that runs or comes next. */
-function nextSeason(when: When) {
+function nextSeason(when: RuleContext) {
   const year = Number(when.on.slice(0, 4))
   const festival = [year, year + 1].map(springFestival).find((day) => homeSeason(day, when).until >= when.on) ?? springFestival(year + 1)
   return { festival, ...homeSeason(festival, when) }

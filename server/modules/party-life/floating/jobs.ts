@@ -1,7 +1,7 @@
 /** What the calendar does by itself: people are reminded of clocks that have run out, clocks turn with the year, old door checks are erased. */
 import { type Context, type Job, mayDisturb, sql } from '#platform'
-import { count, dayOf, everywhere, type FloatClock, floatClocks } from '#rules'
-import { tell } from './notifications.ts'
+import { count, dayOf, nationalDefault, type FloatClock, floatClocks } from '#rules'
+import { notifyParties } from './notifications.ts'
 import { keepClocks, select, type Stored, isOver } from './rows.ts'
 
 export const jobs: Job[] = [
@@ -49,7 +49,7 @@ async function tellClock(ctx: Context, stored: Stored, { ruleId, sentence: body,
     because: { zh: '您是联系人或所在党组织的负责人。', en: 'You keep contact with them.' },
   }
   const words = { HOME: others, ...(tells.includes('MEMBER') && { MEMBER: own }), ...(tells.includes('HOST') && { HOST: others }) }
-  await tell(ctx, { ...stored, hostId: branchId ?? hostId }, words, {
+  await notifyParties(ctx, { ...stored, hostId: branchId ?? hostId }, words, {
     kind: 'floating.clock',
     once: `${id}:${ruleId}:${dueOn}`,
     nearest: true,
@@ -61,5 +61,5 @@ export async function forget(ctx: Context): Promise<void> {
   const today = dayOf(ctx.now)
   await ctx.query(sql`update floating.pass set state = 'EXPIRED' where state in ('ACTIVE', 'SUSPENDED') and valid_until < ${today}`)
   await ctx.query(sql`
-    delete from floating.door_check where received_at < ${ctx.now}::timestamptz - make_interval(days => ${count('FLOW-DOOR', 'keepDays', everywhere)})`)
+    delete from floating.door_check where received_at < ${ctx.now}::timestamptz - make_interval(days => ${count('FLOW-DOOR', 'keepDays', nationalDefault)})`)
 }

@@ -8,20 +8,20 @@ import { livingWithin, namesOf } from '#modules/directory/organisations'
 import { kidOf, type Signer } from '#pass'
 import type { BodyOf } from '#contract/operation'
 import {
-  cannot,
+  domainError,
   type Context,
   DomainError,
   insert,
   type Node,
   type Secrets,
-  sentAgain,
+  checkIdempotency,
   sql,
   standingAt,
   trustedKeys,
   trustKey,
   withdrawTrust,
 } from '#platform'
-import { addMonths, count, dayOf, everywhere } from '#rules'
+import { addMonths, count, dayOf, nationalDefault } from '#rules'
 import { purposes, trustChanged } from './trust.ts'
 
 type Key = z.output<typeof contract.TrustedKey>
@@ -34,7 +34,7 @@ const issuingKinds = ['GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE']
 /** Makes a key for a committee; it signs from now on. @throws DomainError KIND_NOT_APPLICABLE, ID_TAKEN */
 export async function addKey(ctx: Context, secrets: Secrets, committee: Node, keyId: string): Promise<void> {
   if (!issuingKinds.includes(committee.kind)) {
-    throw cannot(
+    throw domainError(
       'KIND_NOT_APPLICABLE',
       '活动证由基层党委发放，请选择一个基层党委或党工委。',
       'Passes are issued by grassroots committees; choose one.',
@@ -42,7 +42,7 @@ export async function addKey(ctx: Context, secrets: Secrets, committee: Node, ke
   }
   const known = await ctx.find(sql<{ organisationId: string }>`
     select organisation_id from floating.issuer_key where county = ${committee.county} and id = ${keyId}`)
-  if (sentAgain(known, { organisationId: committee.id }, {}) !== undefined) return
+  if (checkIdempotency(known, { organisationId: committee.id }, {}) !== undefined) return
   const pair = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify'])
   const [publicKey, privateKey] = await Promise.all([
     crypto.subtle.exportKey('jwk', pair.publicKey),
@@ -62,7 +62,7 @@ export async function addKey(ctx: Context, secrets: Secrets, committee: Node, ke
     key: { kty: 'EC', crv: 'P-256', x, y },
     // A minute back: a clock that is slow by a little must not find the first pass older than its key.
     from: new Date(ctx.now.getTime() - 60_000).toISOString(),
-    until: `${addMonths(dayOf(ctx.now), count('FLOW-KEY-VALID', 'months', everywhere))}T00:00:00+08:00`,
+    until: `${addMonths(dayOf(ctx.now), count('FLOW-KEY-VALID', 'months', nationalDefault))}T00:00:00+08:00`,
   })
   ctx.happened('floating.trustedKey.opened', committee, committee.id, { person: null, data: { kid } })
   ctx.after(trustChanged)
@@ -99,7 +99,7 @@ export async function withdrawKey(
   const [key] = await trustedKeys(ctx, purposes[purpose], sql`k.kid = ${kid} and ${heldBelow(node, purpose)}`)
   if (key === undefined) throw new DomainError('NOT_FOUND')
   if (purpose === 'ROOT' && kid === certifiers[0]?.publicKey.kid) {
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '这把根密钥正在签名单。请系统管理员先换上新的根密钥，再停用这一把。',
       'This root signs the lists now. Have the system administrator put a new one in its place first.',

@@ -4,7 +4,7 @@ import type * as contract from '#contract/party-life/participations'
 import { listMine } from '#modules/party-life/meetings'
 import { namesOf } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
-import { addDays, addMonths, everywhere, overlapSentence, type When } from '#rules'
+import { addDays, addMonths, nationalDefault, overlapSentence, type RuleContext } from '#rules'
 import { creditsBetween } from './ledger.ts'
 import { listOf } from './participations.ts'
 import type { Stored } from './rows.ts'
@@ -50,7 +50,7 @@ export async function monthOf(
   const all = [...items, ...open].toSorted((one, other) => from(one) - from(other))
   const year = Number(month.slice(0, 4))
   const participations = stored === undefined ? [] : await listOf(ctx, stored.county, stored.memberId, year)
-  const when = { on: `${month}-01`, at: stored?.county ?? everywhere.at }
+  const when = { on: `${month}-01`, at: stored?.county ?? nationalDefault.at }
   const last = addDays(addMonths(`${month}-01`, 1), -1)
   return {
     items: all.map((item) => ({ ...item, overlap: overlapOf(item, all, when) })),
@@ -59,7 +59,7 @@ export async function monthOf(
 }
 
 /** A meeting of all members may take a vote, and votes are cast at home; anything else is taken part in where one is. */
-function overlapOf(item: Item, all: readonly Item[], when: When): Item['overlap'] {
+function overlapOf(item: Item, all: readonly Item[], when: RuleContext): Item['overlap'] {
   if (item.side === 'OPEN') return null
   const other = all.find((each) => each.side !== item.side && each.side !== 'OPEN' && meets(each, item))
   if (other === undefined) return null

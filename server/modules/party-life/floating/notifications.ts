@@ -4,7 +4,7 @@
  */
 import { cut } from '#contract/characters'
 import { namesOf } from '#modules/directory/organisations'
-import { accountsOf, type Context, holdersOf, notify, type Sentence } from '#platform'
+import { accountsOf, type Context, holdersOf, notify, type LocalizedText } from '#platform'
 import { citationOf, type FloatAction } from '#rules'
 import type { Stored } from './rows.ts'
 import { hrefOf } from './pendingSteps.ts'
@@ -19,10 +19,10 @@ interface About {
   note: string
 }
 interface Words {
-  title: Sentence
-  body: Sentence
+  title: LocalizedText
+  body: LocalizedText
   /** Why they are told, where it is not the document for all of it. */
-  because?: Sentence
+  because?: LocalizedText
 }
 const say = (title: [string, string], body: [string, string]): Words => ({
   title: { zh: title[0], en: title[1] },
@@ -117,7 +117,7 @@ const heard: Partial<Record<FloatAction, Partial<Record<Reader, (about: About) =
   },
 }
 
-const because: Record<Reader, Sentence> = {
+const because: Record<Reader, LocalizedText> = {
   MEMBER: { zh: `您登记了外出。依据：${citationOf('FLOW-REG')}`, en: `You are registered out. ${citationOf('FLOW-REG')}` },
   HOME: {
     zh: `您是他的支部联系人或支部书记。依据：${citationOf('FLOW-NAMED-CONTACT')}`,
@@ -146,7 +146,7 @@ export async function tellStep(
   const names = await namesOf(ctx, hostId === null ? [stored.homeId] : [stored.homeId, hostId])
   const about = { name: stored.name, note, home: names.get(stored.homeId) ?? '', host: names.get(hostId ?? '') ?? '' }
   const said = Object.fromEntries(Object.entries(words).map(([reader, wordsFor]) => [reader, wordsFor(about)]))
-  await tell(ctx, { ...stored, hostId }, said, { kind: 'floating.stepped', once: stepId, href: opens[action] })
+  await notifyParties(ctx, { ...stored, hostId }, said, { kind: 'floating.stepped', once: stepId, href: opens[action] })
 }
 
 /**
@@ -154,7 +154,7 @@ export async function tellStep(
  * @param of the registration, and the host that hears of it @param once tells one notice of the kind from the others @param href for the member
  * @param nearest at home only the one who keeps contact, where there is one
  */
-export async function tell(
+export async function notifyParties(
   ctx: Context,
   { id, memberId, contactId, homeId, hostId }: Pick<Stored, 'id' | 'memberId' | 'contactId' | 'homeId' | 'hostId'>,
   words: Partial<Record<Reader, Words>>,

@@ -8,8 +8,19 @@ import type * as contract from '#contract/party-life/participations'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import { findRecord, guestsAt, type GuestThere } from '#modules/party-life/meetings'
 import { namesOf } from '#modules/directory/organisations'
-import { cannot, type Context, DomainError, type Event, insert, type Node, type Projection, type RawBuilder, Scope, sql } from '#platform'
-import { tell } from './notifications.ts'
+import {
+  domainError,
+  type Context,
+  DomainError,
+  type Event,
+  insert,
+  type Node,
+  type Projection,
+  type RawBuilder,
+  Scope,
+  sql,
+} from '#platform'
+import { notifyParties } from './notifications.ts'
 import { isOver, isWithin, keepClocks, select, type Stored } from './rows.ts'
 import { recordStep } from './steps.ts'
 
@@ -226,17 +237,17 @@ async function change(
   { id, county, homeId, memberId, hostId, registrationId }: Disputed,
   changes: RawBuilder<unknown>,
   notice: { kind: string; href?: string },
-  words: Parameters<typeof tell>[2],
+  words: Parameters<typeof notifyParties>[2],
 ): Promise<void> {
   await ctx.query(sql`update floating.participation set ${changes} where county = ${county} and id = ${id}`)
-  await tell(ctx, { id: registrationId, memberId, contactId: null, homeId, hostId }, words, { ...notice, once: id })
+  await notifyParties(ctx, { id: registrationId, memberId, contactId: null, homeId, hostId }, words, { ...notice, once: id })
 }
 
 /** The member says that a row is wrong. The same words twice are one dispute; an answered one is not opened again. @throws DomainError NOT_FOUND, WRONG_STATE */
 export async function dispute(ctx: Context, participationId: string, text: string): Promise<Participation> {
   const row = await disputed(ctx, participationId, sql`p.member_id = ${ctx.account.subjectId}`)
   if (row.outcome !== null) {
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '这条异议已经答复。仍有不同看法，请联系家乡支部。',
       'This has been answered; ask your home branch if you still disagree.',
@@ -266,11 +277,11 @@ export async function answer(
 ): Promise<Participation> {
   const scope = new Scope(node.path)
   const row = await disputed(ctx, participationId, sql`(${scope.covers(sql`p.path`)} or ${scope.covers(sql`p.host_path`)})`)
-  if (row.dispute === null) throw cannot('WRONG_STATE', '这条记录没有异议。', 'Nobody disputes this row.')
+  if (row.dispute === null) throw domainError('WRONG_STATE', '这条记录没有异议。', 'Nobody disputes this row.')
   const { outcome, text } = input
   const attendance = outcome === 'CORRECTED' ? (input.attendance ?? 'PRESENT') : row.attendance
   const isRepeated = row.outcome === outcome && row.answer === text && row.attendance === attendance
-  if (row.outcome !== null && !isRepeated) throw cannot('WRONG_STATE', '已经答复过了。', 'It has been answered already.')
+  if (row.outcome !== null && !isRepeated) throw domainError('WRONG_STATE', '已经答复过了。', 'It has been answered already.')
   if (!isRepeated) {
     await change(
       ctx,

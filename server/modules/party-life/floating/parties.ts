@@ -6,9 +6,9 @@ import type { Side } from '#contract/operation'
 import type { takeStep } from '#contract/party-life/floating'
 import { holds } from '#contract/roles'
 import { another } from '#modules/directory/organisations'
-import { type Call, type Context, DomainError, type Hands, type Node, Scope, sql } from '#platform'
+import { type Call, type Context, DomainError, type Contributors, type Node, Scope, sql } from '#platform'
 import { departureAdvice, type FloatAction, type FloatSide, floatSteps, floatStepsOf, isAnothers } from '#rules'
-import { type Entry, isOver, select, type Stored, type Whole } from './rows.ts'
+import { type Entry, isOver, select, type Stored, type RegistrationDetail } from './rows.ts'
 
 const within = (node: Node, path: string | null) => path !== null && new Scope(node.path).contains(path)
 
@@ -34,7 +34,7 @@ const handsIn = ({ memberId, hands }: Stored, action: FloatAction): { subjects: 
 })
 
 /** Steps somebody at this organisation may take. @returns whether the pass is issued by another person, too */
-export function mayAt(ctx: Context, node: Node, stored: Stored): Pick<Whole, 'may' | 'ownHand'> {
+export function mayAt(ctx: Context, node: Node, stored: Stored): Pick<RegistrationDetail, 'may' | 'ownHand'> {
   if (ctx.caller.post?.role === 'ORG_DEPARTMENT') return { may: [], ownHand: false }
   const { id, subjectId } = ctx.account
   const all = floatStepsOf(stored, sidesAt(ctx, node, stored)).filter((action) => action !== 'CERTIFY' || isShort(stored))
@@ -49,7 +49,7 @@ export function mayAt(ctx: Context, node: Node, stored: Stored): Pick<Whole, 'ma
  * What this organisation reads of it. How somebody was looked for, what they reported home and what home noted are between the member and home
  * (domain.md §3.2: home keeps membership, the host the daily life).
  */
-export function seenFrom(ctx: Context, node: Node, stored: Stored, whole: Whole): Whole {
+export function seenFrom(ctx: Context, node: Node, stored: Stored, whole: RegistrationDetail): RegistrationDetail {
   if (sidesAt(ctx, node, stored).includes('HOME')) return whole
   const isOurs = ({ side, action }: Entry) => side === 'HOST' || side === 'HOME_COMMITTEE' || action === 'REPORT_IN'
   const entries = whole.entries.map((entry) => (isOurs(entry) ? entry : { ...entry, how: '', note: '' }))
@@ -120,7 +120,7 @@ export const registering = {
 /** Most steps take another person than the member. */
 export const stepping = {
   ...standing,
-  async hands(ctx: Context, { node, params, body }: Call<typeof takeStep>): Promise<Hands> {
+  async hands(ctx: Context, { node, params, body }: Call<typeof takeStep>): Promise<Contributors> {
     if (!isAnothers(body.action)) return {}
     const may = floatSteps[body.action].by.includes('HOME_COMMITTEE') ? 'issue:pass' : 'write:floating'
     return another(ctx, node, may, handsIn(await registrationAt(ctx, node, params.registrationId, true), body.action))
@@ -130,7 +130,7 @@ export const stepping = {
 /** The host's opinion on a member is another's. */
 export const opining = {
   ...standing,
-  async hands(ctx: Context, { node, params }: OfRegistration): Promise<Hands> {
+  async hands(ctx: Context, { node, params }: OfRegistration): Promise<Contributors> {
     const { memberId } = await registrationAt(ctx, node, params.registrationId, true)
     return another(ctx, node, 'write:floating', { subjects: [memberId] })
   },
@@ -145,7 +145,7 @@ export const answering = {
       from floating.participation p where p.id = ${params.participationId} and (${scope.covers(sql`p.path`)} or ${scope.covers(sql`p.host_path`)})`)
     return [...(row?.home === true ? ['HOME' as const] : []), ...(row?.host === true ? ['HOST' as const] : [])]
   },
-  async hands(ctx: Context, { node, params }: OfParticipation): Promise<Hands> {
+  async hands(ctx: Context, { node, params }: OfParticipation): Promise<Contributors> {
     const row = await ctx.find(sql<{ memberId: string }>`
       select member_id from floating.participation where id = ${params.participationId} for update`)
     return another(ctx, node, 'write:floating', { subjects: row === undefined ? [] : [row.memberId] })

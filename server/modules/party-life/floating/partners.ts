@@ -2,7 +2,17 @@
 import * as contract from '#contract/party-life/passes'
 import type { BodyOf } from '#contract/operation'
 import { calculateJwkThumbprint } from 'jose'
-import { cannot, type Context, mustAgree, type Node, type Services, sql, trustedKeys, trustKey, wrong } from '#platform'
+import {
+  domainError,
+  type Context,
+  requireApproval,
+  type Node,
+  type Services,
+  sql,
+  trustedKeys,
+  trustKey,
+  validationError,
+} from '#platform'
 import { purposes, trustChanged } from './trust.ts'
 
 /**
@@ -18,10 +28,10 @@ export async function putPartner(
 ): Promise<void> {
   const { name, areaCode, key, since } = body
   if (node.parentId !== null) {
-    throw cannot('KIND_NOT_APPLICABLE', '互认的省份由省级登记。', 'Partners are registered by the province.')
+    throw domainError('KIND_NOT_APPLICABLE', '互认的省份由省级登记。', 'Partners are registered by the province.')
   }
   if ((await calculateJwkThumbprint(key)) !== kid) {
-    throw wrong(
+    throw validationError(
       'KEY_MALFORMED',
       'params.kid',
       '编号与公钥对不上（应为 RFC 7638 指纹）。',
@@ -29,7 +39,7 @@ export async function putPartner(
     )
   }
   if (node.county.startsWith(areaCode)) {
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.areaCode',
       '这是本省的代码，本省的根密钥不在这里登记。',
@@ -37,7 +47,7 @@ export async function putPartner(
     )
   }
   if ((await trustedKeys(ctx, purposes.PARTNER, sql`k.kid = ${kid}`)).length === 0) {
-    await mustAgree(ctx, services, {
+    await requireApproval(ctx, services, {
       operation: contract.putPartner,
       needs: 'agree:change',
       node,

@@ -3,7 +3,7 @@ import { randomInt } from 'node:crypto'
 import type * as contract from '#contract/party-life/passes'
 import type { BodyOf } from '#contract/operation'
 import { kidOf } from '#pass'
-import { cannot, type Context, DomainError, insert, type Node, type Secrets, sql, wrong } from '#platform'
+import { domainError, type Context, DomainError, insert, type Node, type Secrets, sql, validationError } from '#platform'
 import { dayOf, type FloatMove, passValidUntil } from '#rules'
 import { type Copy, endCopies, findCopy, type HeldPass, makeCopy, restCopies } from './copies.ts'
 import { signerOf } from './keys.ts'
@@ -76,7 +76,7 @@ const heldBy = (ctx: Context, county: string, registrationId: string): Promise<(
     where p.county = ${county} and p.registration_id = ${registrationId} and p.state in ('ACTIVE', 'SUSPENDED') for update of p`)
 
 const notNow = () =>
-  cannot(
+  domainError(
     'WRONG_STATE',
     '活动证现在不能使用：还没有发，或在暂停中、已到期，请联系支部。',
     'There is no pass that can be used now; ask your branch.',
@@ -94,7 +94,7 @@ export async function bindMine(
   const pass = registration === undefined ? undefined : await heldBy(ctx, registration.county, registration.id)
   if (registration === undefined || pass?.state !== 'ACTIVE' || pass.validUntil < dayOf(ctx.now)) throw notNow()
   const thumbprint = await kidOf(key).catch(() => {
-    throw wrong('INVALID', 'body.x', '这把公钥不在 P-256 曲线上，请重新生成。', 'Not a point of P-256; make a new key.')
+    throw validationError('INVALID', 'body.x', '这把公钥不在 P-256 曲线上，请重新生成。', 'Not a point of P-256; make a new key.')
   })
   const known = await findCopy(ctx, pass, copyId, thumbprint)
   if (known !== undefined) return known

@@ -12,7 +12,7 @@ import { answerDispute, disputeParticipation, getMyLedger } from '#contract/part
 import { getLetter, getMyLetter } from '#contract/portal/papers'
 import { putDoorCheck } from '#contract/party-life/passes'
 import { grantPost, listPosts } from '#contract/portal/posts'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { transact } from '#platform'
 import { addDays, holdWordings } from '#rules'
 import {
@@ -29,24 +29,24 @@ import {
   takenIn,
   today,
 } from '../../../test/floating.ts'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { memberBody } from '../../../test/membership.ts'
 import { readPdf } from '../../../test/pdf.ts'
 import { remind } from './jobs.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let story: Story
 beforeAll(async () => {
-  place = await openTestHouse()
+  testApp = await createTestApp()
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 beforeEach(async () => {
-  story = await openStory(place)
+  story = await openStory(testApp)
 })
 
 /** What somebody is asked to do, by their inbox and by their first page. */
 async function askedOf(person: Person, registrationId: string): Promise<{ told: string[]; turns: string[] }> {
-  await place.catchUp()
+  await testApp.catchUp()
   const { items: notices } = await person.call(listNotifications)
   const { items } = await person.call(listFloatTurns)
   return {
@@ -72,8 +72,8 @@ async function toldAhead(secretary: Person, organisationId: string, days: number
 
 // Was: of two who had the same place before them, whoever published last wrote over the other, and neither heard of it.
 test('a host place that somebody else has changed since is not written over', async () => {
-  const params = { organisationId: place.node('乙镇党委').id }
-  const [one, other] = [await place.signIn('COMMITTEE_ADMIN', '乙镇党委'), await place.signIn('COMMITTEE_ADMIN', '乙镇党委')]
+  const params = { organisationId: testApp.node('乙镇党委').id }
+  const [one, other] = [await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委'), await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委')]
   const first = { address: '街上1号', hours: '每天', takesIn: true }
   const { version } = await one.call(putHostPlace, { params, body: first })
   expect((await other.call(putHostPlace, { params, body: first })).version, 'the same again').toBe(version)
@@ -95,7 +95,7 @@ test('registered, issued, reported in, assigned: each hand-over is felt by whoev
   await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
   expect((await member.call(listWhoLooked)).items.map(({ operation }) => operation)).toContain('floating.getRegistration')
 
-  await issued(place, story, registrationId, today)
+  await issued(testApp, story, registrationId, today)
   expect(await askedOf(committee, registrationId)).toEqual(nothing)
 
   await hostBranch.call(putHostPlace, {
@@ -137,7 +137,7 @@ test('for a short absence the branch writes a letter, and the member has it on t
   expect((await member.call(listNotifications)).items.map(({ title }) => title.zh)).toContain('党员证明信开好了')
   const { text } = readPdf((await member.ask(getMyLetter)).body as Buffer)
   for (const said of [`〔${today.slice(0, 4)}〕第1号`, '起外出务工', '本信有效期30天']) expect(text).toContain(said)
-  const [other = ''] = await place.addMembers('甲村党支部', 1)
+  const [other = ''] = await testApp.addMembers('甲村党支部', 1)
   expect(await write(await registered(story, other)), 'that takes a pass').toMatchObject({ status: 409 })
 })
 
@@ -187,7 +187,7 @@ test('a letter is good no more once contact was lost, or the absence is over', a
 // took away a letter that says “is a member of the party”.
 test('no two letters of a branch have one number, and none outlives the absence or the membership', async () => {
   const { secretary, committee, home } = story
-  const [first = '', second = '', third = '', fourth = ''] = await place.addMembers('甲村党支部', 4)
+  const [first = '', second = '', third = '', fourth = ''] = await testApp.addMembers('甲村党支部', 4)
   const write = async (memberId: string) => {
     const registrationId = await registered(story, memberId, { outOn: today, expectedBackOn: addDays(today, 20) })
     const params = { organisationId: home, registrationId, stepId: randomUUID() }
@@ -197,29 +197,29 @@ test('no two letters of a branch have one number, and none outlives the absence 
   const { number } = await write(first)
   const { registrationId } = await write(second)
   const moved = {
-    params: { organisationId: place.node('甲镇党委').id, memberId: first },
-    body: { branchId: place.node('乙村党支部').id, since: today },
+    params: { organisationId: testApp.node('甲镇党委').id, memberId: first },
+    body: { branchId: testApp.node('乙村党支部').id, since: today },
   }
   await committee.call(transferMember, moved)
-  await place.catchUp()
+  await testApp.catchUp()
   // Was: it went along, and stood under the name of the new branch, which gives the same number to somebody else.
-  const gone = await place.signIn('MEMBER', '乙村党支部', { memberId: first })
+  const gone = await testApp.signIn('MEMBER', '乙村党支部', { memberId: first })
   expect((await gone.ask(getMyLetter)).status, 'the letter of the branch before').toBe(404)
   // Was: the phone went on offering it, and then found nothing.
   const offers = async (person: Person) => (await person.call(getMyFloating)).registration?.hasLetter
   expect(await offers(gone)).toBe(false)
-  expect(await offers(await place.signIn('MEMBER', '甲村党支部', { memberId: second }))).toBe(true)
+  expect(await offers(await testApp.signIn('MEMBER', '甲村党支部', { memberId: second }))).toBe(true)
   const both = await Promise.all([write(third), write(fourth)])
   expect(new Set(both.map((letter) => letter.number - number))).toEqual(new Set([2, 3]))
 
   const printed = async (memberId: string, of: string) => {
-    const member = await place.signIn('MEMBER', '甲村党支部', { memberId })
+    const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId })
     const asked = { params: { organisationId: home, registrationId: of } }
     return [(await member.ask(getMyLetter)).status, (await secretary.ask(getLetter, asked)).status]
   }
   expect(await printed(second, registrationId)).toEqual([200, 200])
   const body = { stage: 'FULL', membership: 'TERMINATED', reason: '录错了' } as const
-  await agreed(committee, () => secretary.call(putStanding, { params: { organisationId: home, memberId: second }, body }))
+  await withApproval(committee, () => secretary.call(putStanding, { params: { organisationId: home, memberId: second }, body }))
   expect(await printed(second, registrationId), 'expelled').toEqual([404, 404])
   const [back] = both
   const params = { organisationId: home, registrationId: back.registrationId, stepId: randomUUID() }
@@ -230,7 +230,7 @@ test('no two letters of a branch have one number, and none outlives the absence 
 // Was: nobody heard that the day of return had gone by, and a long silence was shown to nobody.
 test('days that have gone by wait for the home branch until it has been in touch', async () => {
   const { memberId, secretary, home } = story
-  const [contactId = ''] = await place.addMembers('甲村党支部', 1)
+  const [contactId = ''] = await testApp.addMembers('甲村党支部', 1)
   const registrationId = await registered(story, memberId, { outOn: ago(300), expectedBackOn: ago(20), contactId })
   expect((await askedOf(secretary, registrationId)).turns.toSorted()).toEqual(['CONTACT', 'RETURN'])
   await secretary.call(takeStep, {
@@ -250,14 +250,14 @@ test.each(['a post', 'signing in'] as const)(
     const name = way === 'signing in' ? '张绍华' : '张绍明'
     await secretary.call(putMember, { params: { organisationId: home, memberId }, body: memberBody({ name, phone }) })
     const registrationId = await registered(story, memberId)
-    await issued(place, story, registrationId)
+    await issued(testApp, story, registrationId)
     const { pass } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
     await hostCommittee.call(takeIn, {
       params: { organisationId: host, stepId: randomUUID() },
       body: { presented: pass?.number ?? '', on: ago(20) },
     })
     await assigned(story, registrationId)
-    const guard = await place.signIn('SECURITY_ADMIN', '省委')
+    const guard = await testApp.signIn('SECURITY_ADMIN', '省委')
     const ways = {
       'a post': () =>
         guard.call(grantPost, {
@@ -265,10 +265,10 @@ test.each(['a post', 'signing in'] as const)(
           body: { name, phone, role: 'MEMBER', from: today, until: null },
         }),
       'signing in': async () => {
-        await place.stranger.call(requestCode, { body: { phone } })
-        const sent = () => /\d{6}/.exec(place.messages.findLast((message) => message.phone === phone)?.text ?? '')?.[0]
+        await testApp.stranger.call(requestCode, { body: { phone } })
+        const sent = () => /\d{6}/.exec(testApp.messages.findLast((message) => message.phone === phone)?.text ?? '')?.[0]
         await expect.poll(sent).toBeDefined()
-        await place.stranger.call(signIn, { body: { phone, code: sent(), deviceId: randomUUID() } })
+        await testApp.stranger.call(signIn, { body: { phone, code: sent(), deviceId: randomUUID() } })
       },
     }
     await ways[way]()
@@ -281,12 +281,12 @@ test.each(['a post', 'signing in'] as const)(
 test('who is placed joins what people were told of already, and is excused at home', async () => {
   const { member, memberId, secretary, home, hostBranch, branch } = story
   const [there, here] = [await toldAhead(hostBranch, branch, 5), await toldAhead(secretary, home, 6)]
-  await place.catchUp()
+  await testApp.catchUp()
   const registrationId = await registered(story, memberId)
-  await issued(place, story, registrationId)
+  await issued(testApp, story, registrationId)
   await takenIn(story, await bound(member))
   await assigned(story, registrationId)
-  await place.catchUp()
+  await testApp.catchUp()
   const rowAt = async (person: Person, organisationId: string, gatheringId: string) =>
     (await person.call(getGathering, { params: { organisationId, gatheringId } })).roster.find((row) => row.memberId === memberId)
   expect(await rowAt(hostBranch, branch, there)).toMatchObject({ capacity: 'FLOW_IN', state: 'EXPECTED' })
@@ -299,15 +299,15 @@ test('who is placed joins what people were told of already, and is excused at ho
 // Was: "实到 0 / 应到 12" for somebody excused at home who had taken part at the host all year.
 test('what one was excused from counts for nothing, what one did at the host counts', async () => {
   const { member, memberId, hostCommittee, host, secretary, home } = story
-  const [chair = ''] = await place.addMembers('甲村党支部', 2)
+  const [chair = ''] = await testApp.addMembers('甲村党支部', 2)
   const registrationId = await registered(story, memberId)
-  await issued(place, story, registrationId)
+  await issued(testApp, story, registrationId)
   await takenIn(story, await bound(member))
   await assigned(story, registrationId)
-  const recorder = await place.signIn('RECORDER', '甲村党支部')
+  const recorder = await testApp.signIn('RECORDER', '甲村党支部')
   const atHome = { ...story, hostBranch: secretary, hostRecorder: recorder, branch: home, hostMemberId: chair }
   for (const at of [story, atHome]) await confirmed(at, await begun(at))
-  await place.catchUp()
+  await testApp.catchUp()
   expect(await member.call(listMyGatherings)).toMatchObject({ present: 0, expected: 1 })
   // Having moved on, one keeps what is on record there.
   await hostCommittee.call(takeStep, {
@@ -322,7 +322,7 @@ test('what one was excused from counts for nothing, what one did at the host cou
 test('what one side does the others hear of, and whoever is back is expected at home again', async () => {
   const { member, memberId, secretary, home, hostBranch } = story
   const registrationId = await registered(story, memberId, { outOn: ago(40) })
-  await issued(place, story, registrationId)
+  await issued(testApp, story, registrationId)
   await takenIn(story, await bound(member))
   await assigned(story, registrationId)
   const gatheringId = await toldAhead(secretary, home, 7)
@@ -336,7 +336,7 @@ test('what one side does the others hear of, and whoever is back is expected at 
   expect((await askedOf(secretary, registrationId)).turns).toContain('RETURN')
   const params = { organisationId: home, registrationId, stepId: randomUUID() }
   await secretary.call(takeStep, { params, body: step('RETURN') })
-  await place.catchUp()
+  await testApp.catchUp()
   const toldTo = async (person: Person) =>
     (await person.call(listNotifications)).items.filter(({ kind }) => kind.startsWith('floating.')).map(({ title }) => title.zh)
   const { name } = registration
@@ -351,11 +351,11 @@ test('what one side does the others hear of, and whoever is back is expected at 
 test('a dispute waits for the host until it is answered', async () => {
   const { member, memberId, hostBranch, branch } = story
   const registrationId = await registered(story, memberId)
-  await issued(place, story, registrationId)
+  await issued(testApp, story, registrationId)
   await takenIn(story, await bound(member))
   await assigned(story, registrationId)
   await confirmed(story, await begun(story))
-  await place.catchUp()
+  await testApp.catchUp()
   const { participations } = await member.call(getMyLedger, { params: { year: Number(today.slice(0, 4)) } })
   const participationId = participations[0]?.id ?? ''
   await member.call(disputeParticipation, { params: { participationId }, body: { text: '我在场' } })
@@ -370,7 +370,7 @@ test('a clock that has run out names the document it runs by', async () => {
   const source = '甲县组发〔2026〕9号'
   holdWordings([{ ruleId: 'FLOW-CONTACT', at: '532530', from: ago(400), params: { months: 1, min: 1 }, source, article: null }])
   await registered(story, story.memberId)
-  await transact(place.house.jobsPool, (ctx) => remind(ctx), { now: new Date(`${today}T09:20:00+08:00`) })
+  await transact(testApp.app.jobsPool, (ctx) => remind(ctx), { now: new Date(`${today}T09:20:00+08:00`) })
   holdWordings([])
   const { items } = await story.secretary.call(listNotifications)
   const notice = items.find(({ body }) => body.zh.includes(source))

@@ -5,9 +5,20 @@
 import type { z } from 'zod'
 import { type FloatTurn, floatTurns } from '#contract/party-life/floating'
 import { holds, roleNames } from '#contract/roles'
-import { directlyBelow, findNode, namesOf, whoElse } from '#modules/directory/organisations'
-import { type Context, fewNames, type Node, notify, type RawBuilder, Scope, type Sentence, sql, takeBack, type Task } from '#platform'
-import { addDays, citationOf, count, dayOf, everywhere } from '#rules'
+import { directlyBelow, findNode, namesOf, listAlternateApprovers } from '#modules/directory/organisations'
+import {
+  type Context,
+  fewNames,
+  type Node,
+  notify,
+  type RawBuilder,
+  Scope,
+  type LocalizedText,
+  sql,
+  retractNotifications,
+  type Task,
+} from '#platform'
+import { addDays, citationOf, count, dayOf, nationalDefault } from '#rules'
 import type { Stored } from './rows.ts'
 
 type Turn = z.output<typeof FloatTurn>
@@ -19,13 +30,13 @@ interface Kind {
   /** SQL over rows `r` of floating.registration; a dispute stands in another table. */
   when?: (today: string) => RawBuilder<boolean>
   /** Who waits for what. */
-  title: (names: Sentence) => Sentence
+  title: (names: LocalizedText) => LocalizedText
   /** The word on the button. */
-  act: Sentence
+  act: LocalizedText
   /** Of the list on the console, to show all of them. */
   filter?: string
   /** It begins by what somebody else has just done, so whoever is next is told at once. The others have a day, and `jobs.ts` tells of it. */
-  told?: { kind: string; may: 'issue:pass' | 'write:floating'; body: Sentence; ruleId: string }
+  told?: { kind: string; may: 'issue:pass' | 'write:floating'; body: LocalizedText; ruleId: string }
 }
 
 /** What ends by a certain day is asked for so many days before. */
@@ -37,7 +48,7 @@ const mostNamed = 20
 const inTouch = sql<boolean>`r.state in ('REGISTERED_OUT', 'PASS_ISSUED', 'REPORTED_IN', 'ASSIGNED', 'PARTICIPATING', 'MOVED')`
 /** SQL: short absences get a letter of the branch and no pass. */
 const isShort = () => sql<boolean>`
-  coalesce(r.expected_back_on < r.out_on + make_interval(months => ${count('FLOW-CERTIFICATE', 'underMonths', everywhere)}), false)`
+  coalesce(r.expected_back_on < r.out_on + make_interval(months => ${count('FLOW-CERTIFICATE', 'underMonths', nationalDefault)}), false)`
 /** SQL: has this clock run out by a day without a word since? Being in touch settles it for now. */
 const unheard = (ruleId: string, by: string) => sql<boolean>`
   (${inTouch} and r.clocks ->> ${ruleId} <= ${by} and coalesce(r.last_contact_on::text, '') <= r.clocks ->> ${ruleId})`
@@ -280,10 +291,10 @@ export async function tellTurns(ctx: Context, { county, id, memberId, name, home
     const place = by === 'HOST' ? hostId : homeId
     const node = waits === undefined || place === null ? undefined : await findNode(ctx, place)
     if (node === undefined) {
-      await takeBack(ctx, [once])
+      await retractNotifications(ctx, [once])
       continue
     }
-    const next = await whoElse(ctx, node, told.may, { subjects: [memberId], accounts: by === 'HOST' ? [] : hands })
+    const next = await listAlternateApprovers(ctx, node, told.may, { subjects: [memberId], accounts: by === 'HOST' ? [] : hands })
     await notify(
       ctx,
       next.map(({ accountId }) => ({

@@ -1,7 +1,7 @@
 /** Lists of floating members, out and in. */
 import type * as contract from '#contract/party-life/floating'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
-import { contains, type Context, isDay, isId, type Node, Scope, sql, wrongCursor } from '#platform'
+import { contains, type Context, isDay, isId, type Node, Scope, sql, invalidCursor } from '#platform'
 import { addMonths, dayOf, floatStates } from '#rules'
 import { isOver, presentRows, select, type Stored } from './rows.ts'
 
@@ -17,7 +17,7 @@ export async function list(
       ? scope.covers(sql`r.path`)
       : sql<boolean>`(${scope.covers(sql`r.host_path`)} or ${scope.covers(sql`r.branch_path`)})`
   const [state, day, id] = query.cursor?.split('~') ?? []
-  if (query.cursor !== undefined && (!/^[01]$/.test(state ?? '') || !isDay(day) || !isId(id))) throw wrongCursor()
+  if (query.cursor !== undefined && (!/^[01]$/.test(state ?? '') || !isDay(day) || !isId(id))) throw invalidCursor()
   // Whoever waits for a step from here comes first, and those something has run out for, whatever it is.
   const waits = query.side === 'OUT' ? 'REGISTERED_OUT' : 'REPORTED_IN'
   const isLate = (stored: Stored) => stored.state === waits || Object.values(stored.clocks).some((dueOn) => dueOn < today)

@@ -3,9 +3,9 @@ import type { z } from 'zod'
 import type * as contract from '#contract/party-life/floating'
 import { findMember, findSelf, type Known, rosterOf } from '#modules/directory/members'
 import { findNode } from '#modules/directory/organisations'
-import { type Context, DomainError, hashOf, type Node, refuseMisfit, save, sentAgain, sql, wrong } from '#platform'
+import { type Context, DomainError, hashOf, type Node, assertNoViolation, save, checkIdempotency, sql, validationError } from '#platform'
 import { departureAmiss } from '#rules'
-import { tell } from './notifications.ts'
+import { notifyParties } from './notifications.ts'
 import { isShort } from './parties.ts'
 import { endLetters, happened, keepClocks, refuseTaken, select, type Stored, isOver } from './rows.ts'
 
@@ -15,7 +15,12 @@ type Input = Omit<z.output<typeof contract.RegistrationInput>, 'memberId'>
 export async function registerOut(ctx: Context, branch: Node, id: string, memberId: string, input: Input): Promise<void> {
   const member = await findMember(ctx, branch, memberId)
   if (member === undefined || !member.attends) {
-    throw wrong('NOT_ON_ROSTER', 'body.memberId', '不是这里的党员，请从名单中选择。', 'Not a member here; choose one from the list.')
+    throw validationError(
+      'NOT_ON_ROSTER',
+      'body.memberId',
+      '不是这里的党员，请从名单中选择。',
+      'Not a member here; choose one from the list.',
+    )
   }
   await put(ctx, member, id, input)
 }
@@ -44,7 +49,7 @@ export async function registerSelf(ctx: Context, id: string, input: Input): Prom
           title: { zh: `${name}改了外出登记`, en: `${name} has changed the registration` },
           body: { zh: `预计返回：${expectedBackOn ?? '没有定'}。`, en: `Expected back: ${expectedBackOn ?? 'not said'}.` },
         }
-  await tell(ctx, stored, { HOME: said }, { kind: 'floating.registered', once: `${id}:${version}` })
+  await notifyParties(ctx, stored, { HOME: said }, { kind: 'floating.registered', once: `${id}:${version}` })
 }
 
 /** @returns what is stored now, or undefined when the same was there already */
@@ -52,9 +57,9 @@ async function put(ctx: Context, member: Known, id: string, input: Input): Promi
   const { county, memberId } = member
   const { version, ...content } = input
   const hash = hashOf([memberId, content])
-  refuseMisfit(departureAmiss(input))
+  assertNoViolation(departureAmiss(input))
   const [before] = await select(ctx, sql`r.county = ${county} and r.id = ${id}`, sql``, true)
-  if (sentAgain(before, { memberId }, { contentHash: hash }, version) !== undefined) return undefined
+  if (checkIdempotency(before, { memberId }, { contentHash: hash }, version) !== undefined) return undefined
   if (before === undefined) {
     await refuseTaken(ctx, county, id)
     await refuseSecond(ctx, member)
@@ -93,5 +98,10 @@ async function contactOf(ctx: Context, member: Known, contactId: string | null):
   const home = await findNode(ctx, member.organisationId)
   const found = home === undefined ? undefined : (await rosterOf(ctx, home)).find(({ memberId }) => memberId === contactId)
   if (found !== undefined && contactId !== member.memberId) return found.name
-  throw wrong('INVALID', 'body.contactId', '联系人应是家乡支部的另一名党员，请从名单中选择。', 'Choose another member of the home branch.')
+  throw validationError(
+    'INVALID',
+    'body.contactId',
+    '联系人应是家乡支部的另一名党员，请从名单中选择。',
+    'Choose another member of the home branch.',
+  )
 }

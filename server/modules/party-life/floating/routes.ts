@@ -9,7 +9,7 @@ import {
   type Context,
   DomainError,
   handle,
-  type Handled,
+  type RouteHandler,
   handleGuarded,
   handleReading,
   type Node,
@@ -42,19 +42,19 @@ import {
 import { bindMine } from './passes.ts'
 import { list } from './read.ts'
 import { registerOut, registerSelf } from './register.ts'
-import { present, type Stored, type Whole } from './rows.ts'
+import { present, type Stored, type RegistrationDetail } from './rows.ts'
 import { takeStep } from './steps.ts'
 import { putPartner } from './partners.ts'
 import { myTurns } from './pendingSteps.ts'
 import { publicKeys, statusesAsJwt, trustBytes } from './trust.ts'
 
 /** The registration as this organisation sees it, with the steps it may take. */
-const shownAt = async (ctx: Context, node: Node, id: string): Promise<Whole> => {
+const shownAt = async (ctx: Context, node: Node, id: string): Promise<RegistrationDetail> => {
   const stored = await registrationAt(ctx, node, id)
   return showTo(ctx, node, stored)
 }
 
-const showTo = async (ctx: Context, node: Node, stored: Stored): Promise<Whole> =>
+const showTo = async (ctx: Context, node: Node, stored: Stored): Promise<RegistrationDetail> =>
   seenFrom(ctx, node, stored, await present(ctx, stored, mayAt(ctx, node, stored)))
 
 /** The year as this organisation reads it: what was reported home is not for the host. */
@@ -67,7 +67,11 @@ async function ledgerAt(ctx: Context, node: Node, stored: Stored, year: number) 
 const own = <T>(ctx: Context, work: (part: Context) => Promise<T>): Promise<T> => ctx.as(asMember(ctx.caller), work)
 
 /** What asks the branch to look after somebody is for the branch. */
-const ownView = (whole: Whole): Whole => ({ ...whole, clocks: whole.clocks.filter(({ ruleId }) => ruleId !== 'FLOW-RADAR'), toTry: [] })
+const ownView = (whole: RegistrationDetail): RegistrationDetail => ({
+  ...whole,
+  clocks: whole.clocks.filter(({ ruleId }) => ruleId !== 'FLOW-RADAR'),
+  toTry: [],
+})
 
 async function mine(ctx: Context) {
   const home = ctx.caller.post?.role === 'MEMBER' ? ctx.caller.post.node : undefined
@@ -89,7 +93,7 @@ async function ownStored(ctx: Context, id?: string, lock = false): Promise<Store
   return stored
 }
 
-export function routes(services: Services): Handled[] {
+export function routes(services: Services): RouteHandler[] {
   return [
     handleReading(contract.listFloating, services, (ctx, { node, query }) => list(ctx, node, query)),
     handleGuarded(contract.getRegistration, standing, async (ctx, { node, params }) => {

@@ -3,11 +3,11 @@ import type { z } from 'zod'
 import type { Clock, Destination, FloatEntry, Pass, Registration, RegistrationRow } from '#contract/party-life/floating'
 import { areaNames } from '#modules/directory/areas'
 import { namesOf } from '#modules/directory/organisations'
-import { type Context, DomainError, type RawBuilder, sql, inTurn } from '#platform'
+import { type Context, DomainError, type RawBuilder, sql, advisoryLock } from '#platform'
 import { addDays, dayOf, departureAdvice, floatClocks, type FloatFacts, groupDeparture, stillToTry } from '#rules'
 
 export type Row = z.output<typeof RegistrationRow>
-export type Whole = z.output<typeof Registration>
+export type RegistrationDetail = z.output<typeof Registration>
 export type Entry = z.output<typeof FloatEntry>
 export type PassView = z.output<typeof Pass>
 
@@ -80,7 +80,7 @@ export async function select(
  */
 export async function refuseTaken(ctx: Context, county: string, id: string): Promise<void> {
   const [, { taken }] = await Promise.all([
-    inTurn(ctx, `floating ${id}`),
+    advisoryLock(ctx, `floating ${id}`),
     ctx.get(sql<{ taken: boolean }>`select floating.taken(${id}, ${county}) as taken`),
   ])
   if (taken) throw new DomainError('ID_TAKEN')
@@ -156,7 +156,11 @@ export const endLetters = (ctx: Context, { county, id }: Stored): Promise<unknow
   ctx.query(sql`update floating.entry set letter_of = null where county = ${county} and registration_id = ${id} and letter_of is not null`)
 
 /** One registration with everything the three sides see of it. @param allowed what the caller may do with it */
-export async function present(ctx: Context, stored: Stored, allowed: Pick<Whole, 'may' | 'ownHand'>): Promise<Whole> {
+export async function present(
+  ctx: Context,
+  stored: Stored,
+  allowed: Pick<RegistrationDetail, 'may' | 'ownHand'>,
+): Promise<RegistrationDetail> {
   const { county, id } = stored
   const today = dayOf(ctx.now)
   const [[row], entries, [pass], together, letter] = await Promise.all([

@@ -4,19 +4,19 @@ import type { z } from 'zod'
 import type * as contract from '#contract/party-life/floating'
 import { findNode } from '#modules/directory/organisations'
 import {
-  cannot,
+  domainError,
   type Context,
   DomainError,
   hashOf,
   insert,
-  mustBeAt,
+  assertState,
   type Node,
   Scope,
-  sentAgain,
+  checkIdempotency,
   type Services,
   sql,
   update,
-  wrong,
+  validationError,
 } from '#platform'
 import {
   addMonths,
@@ -49,7 +49,7 @@ type Changes = Readonly<Record<string, unknown>>
 export async function isTaken(ctx: Context, county: string, stepId: string, hash: Buffer): Promise<boolean> {
   const known = await ctx.find(sql<{ contentHash: Buffer }>`
     select content_hash from floating.entry where county = ${county} and id = ${stepId}`)
-  return sentAgain(known, {}, { contentHash: hash }) !== undefined
+  return checkIdempotency(known, {}, { contentHash: hash }) !== undefined
 }
 
 /** A line of the history. Without `id` and `hash` nobody sent it: it followed from something else. */
@@ -102,16 +102,16 @@ export function moveOf(standing: Parameters<typeof floatStep>[0], action: FloatA
   if (move !== undefined) return move
   const { by, needs, ...step } = floatSteps[action]
   if (!sides.some((side) => by.includes(side))) {
-    throw cannot('WRONG_STATE', `${step.zh}不由您这一方办理。`, `Another side takes the step “${step.en}”.`)
+    throw domainError('WRONG_STATE', `${step.zh}不由您这一方办理。`, `Another side takes the step “${step.en}”.`)
   }
-  mustBeAt(absence, step, standing.state)
+  assertState(absence, step, standing.state)
   throw new DomainError('WRONG_STATE', needs && { sentence: { zh: needs.zh, en: needs.en } })
 }
 
 /** Days that cannot be. @throws DomainError DATES_DISAGREE */
 export function checkDay(ctx: Context, on: string, notBefore: string): void {
-  if (on > dayOf(ctx.now)) throw wrong('DATES_DISAGREE', 'body.on', '日期不能在将来。', 'The day lies in the future.')
-  if (on < notBefore) throw wrong('DATES_DISAGREE', 'body.on', `日期不能早于${notBefore}。`, `The day is before ${notBefore}.`)
+  if (on > dayOf(ctx.now)) throw validationError('DATES_DISAGREE', 'body.on', '日期不能在将来。', 'The day lies in the future.')
+  if (on < notBefore) throw validationError('DATES_DISAGREE', 'body.on', `日期不能早于${notBefore}。`, `The day is before ${notBefore}.`)
 }
 
 /** What the step asks and nobody answered. @throws DomainError INVALID, EVIDENCE_NEEDED */
@@ -119,7 +119,7 @@ function checkAnswers(input: StepInput): void {
   for (const [field, said] of Object.entries(floatSteps[input.action].asks ?? {})) {
     const answer = input[field as FloatField]
     if (said === true || (answer !== null && answer !== '')) continue
-    throw wrong(field === 'note' ? 'EVIDENCE_NEEDED' : 'INVALID', `body.${field}`, said.zh, said.en)
+    throw validationError(field === 'note' ? 'EVIDENCE_NEEDED' : 'INVALID', `body.${field}`, said.zh, said.en)
   }
 }
 
@@ -230,7 +230,7 @@ async function mayBeLost(ctx: Context, { county, id }: Stored): Promise<void> {
   const least = waysToLook({ on: dayOf(ctx.now), at: county })
   const left = stillToTry(rows.map(({ how }) => how))
   if (rows.length >= least) return
-  throw wrong(
+  throw validationError(
     'EVIDENCE_NEEDED',
     'body.note',
     `认定失联前至少用${least}种方式查找过，并写明经过；还可以：${left.map(({ zh }) => zh).join('；')}。`,
@@ -242,7 +242,7 @@ async function mayBeLost(ctx: Context, { county, id }: Stored): Promise<void> {
 function mayBeClosed({ county, lostSince }: Stored, on: string): void {
   const due = addMonths(lostSince ?? on, count('MEM-LOST-SUSPEND', 'months', { on: lostSince ?? on, at: county }))
   if (on >= due) return
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     `自${lostSince ?? on}失去联系，${due}以前请继续查找，不能办结。依据：${citationOf('MEM-LOST-SUSPEND')}`,
     `Out of contact since ${lostSince ?? on}; go on looking until ${due}. ${citationOf('MEM-LOST-SUSPEND')}`,
@@ -257,7 +257,7 @@ async function hostFor(ctx: Context, hostId: string | null): Promise<Node> {
   const point = await ctx.find(sql<{ takesIn: boolean }>`
     select takes_in from floating.host_place where county = ${host?.county ?? ''} and organisation_id = ${hostId}`)
   if (host !== undefined && point?.takesIn === true) return host
-  throw wrong(
+  throw validationError(
     'KIND_NOT_APPLICABLE',
     'body.hostId',
     '这里不受理流动党员报到，请在“找组织”里另选一个。',
@@ -269,14 +269,14 @@ async function hostFor(ctx: Context, hostId: string | null): Promise<Node> {
 async function branchFor(ctx: Context, node: Node, { hostPath }: Stored, { branchId, groupId }: StepInput): Promise<Node> {
   const branch = branchId === null ? node : await findNode(ctx, branchId)
   if (branch === undefined || hostPath === null || !new Scope(hostPath).contains(branch.path)) {
-    throw wrong('INVALID', 'body.branchId', '请选择本组织或下级的一个支部。', 'Choose a branch of this organisation or below it.')
+    throw validationError('INVALID', 'body.branchId', '请选择本组织或下级的一个支部。', 'Choose a branch of this organisation or below it.')
   }
   if (!branchKinds.includes(branch.kind)) {
-    throw wrong('KIND_NOT_APPLICABLE', 'body.branchId', '流动党员编入支部或流动党员党组织，请选择一个支部。', 'Choose a branch.')
+    throw validationError('KIND_NOT_APPLICABLE', 'body.branchId', '流动党员编入支部或流动党员党组织，请选择一个支部。', 'Choose a branch.')
   }
   const group = groupId === null ? undefined : await findNode(ctx, groupId)
   if (groupId !== null && (group?.kind !== 'GROUP' || group.parentId !== branch.id)) {
-    throw wrong('INVALID', 'body.groupId', '这不是该支部的党小组。', 'This is not a group of that branch.')
+    throw validationError('INVALID', 'body.groupId', '这不是该支部的党小组。', 'This is not a group of that branch.')
   }
   return branch
 }

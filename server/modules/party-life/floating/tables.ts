@@ -1,12 +1,12 @@
 import { floatReasons, floatSides, passStates } from '#contract/party-life/floating'
 import { disputeOutcomes, participationStates } from '#contract/party-life/participations'
 import { copyKinds } from '#contract/party-life/passes'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 import { floatActions, floatStates } from '#rules'
 
 const keptBy = (table: string) => ({ table, placement: 'distributed', by: 'county' }) as const
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   { ...keptBy('floating.registration'), values: { reason: floatReasons, state: floatStates } },
   { ...keptBy('floating.entry'), values: { action: floatActions, side: floatSides } },
   { ...keptBy('floating.letter_count'), open: 'no persons' },

@@ -10,12 +10,12 @@ import { calculateJwkThumbprint, CompactSign } from 'jose'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { takeStep } from '#contract/party-life/floating'
 import { getPassTrust, importExchange, listTrustedKeys, putPartner, withdrawKey } from '#contract/party-life/passes'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { openTrust, verify } from '#pass'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { ago, bound, issued, openStory, registered, shown, type Story, today, trustOf } from '../../../test/floating.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let story: Story
 let province: Person
 let colleague: Person
@@ -24,13 +24,13 @@ let organisationId: string
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256' } as const
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  story = await openStory(place)
-  province = await place.signIn('ORG_DEPARTMENT', '省委', { name: '王海燕' })
-  colleague = await place.signIn('ORG_DEPARTMENT', '省委')
-  organisationId = place.node('省委').id
+  testApp = await createTestApp()
+  story = await openStory(testApp)
+  province = await testApp.signIn('ORG_DEPARTMENT', '省委', { name: '王海燕' })
+  colleague = await testApp.signIn('ORG_DEPARTMENT', '省委')
+  organisationId = testApp.node('省委').id
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 interface Partner {
   kid: string
@@ -44,7 +44,9 @@ async function partner(): Promise<Partner> {
   const key = { kty: 'EC', crv: 'P-256', x, y } as const
   const kid = await calculateJwkThumbprint(key)
   const put = (name: string, since: string) =>
-    agreed(colleague, () => province.call(putPartner, { params: { organisationId, kid }, body: { name, areaCode: '44', key, since } }))
+    withApproval(colleague, () =>
+      province.call(putPartner, { params: { organisationId, kid }, body: { name, areaCode: '44', key, since } }),
+    )
   return { kid, privateKey: pair.privateKey, put }
 }
 
@@ -66,12 +68,12 @@ const fileOf = async ({ kid, privateKey }: Partner, copyId: string, days: readon
 const importing = (file: string) => ({ params: { organisationId: story.home }, body: { file } })
 
 test('a key that was withdrawn is never withdrawn later, and its passes stay refused', async () => {
-  const at = { organisationId: place.node('甲镇党委').id }
+  const at = { organisationId: testApp.node('甲镇党委').id }
   const phone = await (async () => {
-    await issued(place, story, await registered(story, story.memberId))
+    await issued(testApp, story, await registered(story, story.memberId))
     return bound(story.member)
   })()
-  const outcome = async () => (await verify(await shown(phone), await trustOf(place), new Date())).outcome
+  const outcome = async () => (await verify(await shown(phone), await trustOf(testApp), new Date())).outcome
   expect(await outcome()).toBe('VALID')
   const { items } = await story.department.call(listTrustedKeys, { params: at })
   const kid = items[0]?.kid ?? ''
@@ -86,7 +88,7 @@ test('a partner is withdrawn, and registering it again does not bring it back', 
   const other = await partner()
   await other.put('广东省', ago(400))
   const roots = async () => {
-    const { body } = await place.stranger.ask(getPassTrust, {})
+    const { body } = await testApp.stranger.ask(getPassTrust, {})
     return (await openTrust(body as Uint8Array)).roots.map(({ name }) => name)
   }
   expect(await roots()).toContain('广东省')
@@ -101,7 +103,7 @@ test('a partner is withdrawn, and registering it again does not bring it back', 
   expect(refused).toMatchObject({ code: 'EXCHANGE_UNTRUSTED' })
   expect(refused.detail).toContain(ago(100))
   // Nobody below the province has a say in it.
-  expect(await story.department.refusal(withdrawKey, { params: { organisationId: place.node('甲县委').id }, body })).toMatchObject({
+  expect(await story.department.refusal(withdrawKey, { params: { organisationId: testApp.node('甲县委').id }, body })).toMatchObject({
     status: 404,
   })
 })
@@ -115,12 +117,12 @@ test('the root that signs now is not withdrawn before another does', async () =>
 })
 
 test('what is dated outside the absence, the pass, the partnership or the file is left out, each with its reason', async () => {
-  const [memberId = ''] = await place.addMembers('甲村党支部', 1)
-  const member = await place.signIn('MEMBER', '甲村党支部', { memberId })
+  const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
+  const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId })
   const registrationId = await registered(story, memberId)
   // Withdrawn above: the committee signs with a new key.
-  await openStory(place)
-  await issued(place, story, registrationId)
+  await openStory(testApp)
+  await issued(testApp, story, registrationId)
   const { copyId } = await bound(member)
   const other = await partner()
   await other.put('贵州省', ago(35))

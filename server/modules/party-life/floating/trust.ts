@@ -6,7 +6,7 @@ import { namesOf } from '#modules/directory/organisations'
 import { kidOf, openTrust, packTrust, type RootKey, signIssuers, type Signer, signStatuses, signStatusesTwin, type Trust } from '#pass'
 import { type Context, DomainError, type Pair, type Secrets, sql, standingAt, trustedKeys, trustKey } from '#platform'
 import { getProvince } from '#modules/directory/provisions'
-import { count, everywhere } from '#rules'
+import { count, nationalDefault } from '#rules'
 
 /** Places in one status list: small ones are packed and checked quickly, and a county rarely needs a second. */
 export const listPlaces = 32_768
@@ -55,7 +55,7 @@ async function bundle(ctx: Context, { secrets }: { secrets: Secrets }): Promise<
   const root = await signerFor(newest)
   const times = {
     issuedAt: ctx.now,
-    expiresAt: new Date(ctx.now.getTime() + count('FLOW-PASS-LIST', 'days', everywhere) * dayMilliseconds),
+    expiresAt: new Date(ctx.now.getTime() + count('FLOW-PASS-LIST', 'days', nationalDefault) * dayMilliseconds),
   }
   const province = await getProvince(ctx)
   const [issuers, statuses, roots] = await Promise.all([issuersOf(ctx), statusesOf(ctx), rootsOf(ctx, secrets.certifiers, province)])
@@ -137,7 +137,7 @@ export async function statusesAsJwt(
   const [newest] = certifiers
   const [found] = await statusesOf(ctx, { county, list })
   if (found === undefined || newest === undefined) throw new DomainError('NOT_FOUND')
-  const expiresAt = new Date(ctx.now.getTime() + count('FLOW-PASS-LIST', 'days', everywhere) * dayMilliseconds)
+  const expiresAt = new Date(ctx.now.getTime() + count('FLOW-PASS-LIST', 'days', nationalDefault) * dayMilliseconds)
   const uri = `${origin}/pass/statuses/${county}/${list}`
   return signStatusesTwin({ uri, issuedAt: ctx.now, expiresAt, statuses: found.statuses }, await signerFor(newest))
 }

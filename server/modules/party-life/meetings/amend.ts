@@ -2,11 +2,21 @@
 import { attendanceStates } from '#contract/party-life/meetings'
 import type { BodyOf } from '#contract/operation'
 import * as recording from '#contract/party-life/record'
-import { type Context, DomainError, insert, mustAgree, refuseMisfit, type Sentence, type Services, sql, wrong } from '#platform'
+import {
+  type Context,
+  DomainError,
+  insert,
+  requireApproval,
+  assertNoViolation,
+  type LocalizedText,
+  type Services,
+  sql,
+  validationError,
+} from '#platform'
 import { headsOf, timesAmiss, within } from '#rules'
 import { fixVerdicts } from './confirm.ts'
 import { digestInWords, mustBeAsConfirmed } from './digest.ts'
-import type { Reach } from './scope.ts'
+import type { MeetingScope } from './scope.ts'
 import { heldOn, type Roster, rosterRows, type Stored, stored } from './read.ts'
 import { judgeAll } from './record.ts'
 import { revised } from './revisions.ts'
@@ -31,15 +41,15 @@ const clock = new Intl.DateTimeFormat('zh-CN', { timeZone: 'Asia/Shanghai', hour
 
 /** A correction as people read it. */
 export interface InWords {
-  what: Sentence
-  old: Sentence
-  new: Sentence
+  what: LocalizedText
+  old: LocalizedText
+  new: LocalizedText
 }
 
-const same = (text: string): Sentence => (text === '' ? { zh: '（空）', en: '(nothing)' } : { zh: text, en: text })
+const same = (text: string): LocalizedText => (text === '' ? { zh: '（空）', en: '(nothing)' } : { zh: text, en: text })
 
 /** Words for a value as it is kept: a state of the roll, a moment, votes `9 1 0`, or a text. */
-function valueInWords(field: Amendment['field'], value: string): Sentence {
+function valueInWords(field: Amendment['field'], value: string): LocalizedText {
   if (field === 'attendance')
     return value === 'EXPECTED' ? { zh: '没有点到', en: 'not called' } : within(attendanceStates.words[value as Attendance])
   if (field === 'actualStart' || field === 'actualEnd') return same(clock.format(new Date(value)))
@@ -58,7 +68,7 @@ export function inWords(
   const nameOf = roster.find(({ memberId }) => memberId === of)?.name ?? ''
   const item = agenda.find(({ id }) => id === of)?.title ?? ''
   const vote = resolutions.find(({ itemId }) => itemId === of)?.title ?? item
-  const what: Record<Amendment['field'], Sentence> = {
+  const what: Record<Amendment['field'], LocalizedText> = {
     title: { zh: '名称', en: 'title' },
     place: { zh: '地点', en: 'place' },
     minutes: { zh: '会议记录', en: 'minutes' },
@@ -71,8 +81,8 @@ export function inWords(
   return { what: what[kind], old: valueInWords(kind, old), new: valueInWords(kind, now) }
 }
 
-const wrongValue = (zh: string, en: string) => wrong('INVALID', 'body.new', zh, en)
-const notThere = () => wrong('INVALID', 'body.of', '请选择要更正的是谁、是哪一项。', 'Choose whom or which item you correct.')
+const wrongValue = (zh: string, en: string) => validationError('INVALID', 'body.new', zh, en)
+const notThere = () => validationError('INVALID', 'body.of', '请选择要更正的是谁、是哪一项。', 'Choose whom or which item you correct.')
 
 /** What stands there now. @throws DomainError INVALID when nobody or nothing like that is in the record, or the new value cannot be */
 function before(gathering: Stored, roster: Roster, { field, of, new: now }: Amendment, today: Date): string {
@@ -91,7 +101,7 @@ function before(gathering: Stored, roster: Roster, { field, of, new: now }: Amen
     }
     const { actualStart, actualEnd } = gathering
     const times = { actualStart: actualStart ?? now, actualEnd: actualEnd ?? now }
-    refuseMisfit(timesAmiss({ ...times, [field]: now }, today), 'new')
+    assertNoViolation(timesAmiss({ ...times, [field]: now }, today), 'new')
     return old
   }
   if (field === 'votes') {
@@ -119,7 +129,7 @@ function judged(gathering: Stored, roster: Roster, { field, of, new: now }: Amen
     return JSON.stringify(judgeAll(resolutions, roster, gathering))
   } catch (error) {
     // It names a field of the record's form.
-    if (error instanceof DomainError) throw wrong(error.code, 'body.new', error.sentence.zh, error.sentence.en)
+    if (error instanceof DomainError) throw validationError(error.code, 'body.new', error.sentence.zh, error.sentence.en)
     throw error
   }
 }
@@ -163,7 +173,7 @@ function difference(old: string, now: string): { out: string; in: string } {
 export async function amend(
   ctx: Context,
   services: Services,
-  organisation: Reach,
+  organisation: MeetingScope,
   id: string,
   amendmentId: string,
   input: Amendment,
@@ -195,7 +205,7 @@ export async function amend(
   const resolutions = input.field === 'attendance' || input.field === 'votes' ? judged(gathering, corrected, input) : ''
   const isText = input.field in bounds
   const words = inWords(gathering, roster, { field, old: isText ? changed.out : old, new: isText ? changed.in : input.new })
-  await mustAgree(ctx, services, {
+  await requireApproval(ctx, services, {
     operation: recording.amendGathering,
     needs: 'confirm:gathering',
     node: organisation,

@@ -11,12 +11,12 @@ import * as attendance from '#contract/party-life/attendance'
 import * as exemptions from '#contract/party-life/exemptions'
 import type { BodyIn } from '#contract/operation'
 import { listNotifications } from '#contract/portal/notifications'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { type Node, sql } from '#platform'
 import { foundGroup } from '../../../test/group.ts'
 import { recorded } from '../../../test/sound.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let recorder: Person
 let member: Person
@@ -25,18 +25,18 @@ let group: Node
 let ids: string[]
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  ids = await place.addMembers('甲村党支部', 11)
-  secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普', memberId: id(0) })
-  recorder = await place.signIn('RECORDER', '甲村党支部', { name: '白云芬', memberId: id(1) })
-  member = await place.signIn('MEMBER', '甲村党支部', { name: '盘文亮', memberId: id(3) })
-  group = await foundGroup(place, place.node('甲村党支部'), '甲村第一党小组', ids.slice(4, 7))
-  leader = await place.signIn('GROUP_LEADER', group, { name: '普阿诺', memberId: id(4) })
+  testApp = await createTestApp()
+  ids = await testApp.addMembers('甲村党支部', 11)
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普', memberId: id(0) })
+  recorder = await testApp.signIn('RECORDER', '甲村党支部', { name: '白云芬', memberId: id(1) })
+  member = await testApp.signIn('MEMBER', '甲村党支部', { name: '盘文亮', memberId: id(3) })
+  group = await foundGroup(testApp, testApp.node('甲村党支部'), '甲村第一党小组', ids.slice(4, 7))
+  leader = await testApp.signIn('GROUP_LEADER', group, { name: '普阿诺', memberId: id(4) })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const id = (n: number): string => ids[n] ?? ''
-const at = (gatheringId: string) => ({ organisationId: place.node('甲村党支部').id, gatheringId })
+const at = (gatheringId: string) => ({ organisationId: testApp.node('甲村党支部').id, gatheringId })
 const inDays = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString()
 type Plan = BodyIn<typeof meetings.putGathering>
 type Record = BodyIn<typeof recording.putRecord>
@@ -99,7 +99,7 @@ const write = async (gatheringId: string, more: Partial<Record> = {}) =>
 
 describe('calling', () => {
   test('the notice carries the agenda, to members, observers and leaders; who will come is shown', async () => {
-    const town = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周书记', memberId: randomUUID() })
+    const town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周书记', memberId: randomUUID() })
     const { items: leaders } = await recorder.call(meetings.listLeaders, { params: { organisationId: at('').organisationId } })
     expect(leaders).toMatchObject([{ name: '周书记', memberId: town.memberId, organisationName: '甲镇党委' }])
     const guests = [
@@ -125,7 +125,7 @@ describe('calling', () => {
     expect(roster.filter(({ coming }) => coming).map(({ memberId }) => memberId)).toEqual([id(3)])
     await member.call(attendance.askLeave, { params, body: { reason: 'ILLNESS' } })
     expect((await see(gatheringId)).roster.find(({ memberId }) => memberId === id(3))).toMatchObject({ state: 'LEAVE', coming: false })
-    const other = await place.signIn('MEMBER', '甲村党支部', { memberId: id(5) })
+    const other = await testApp.signIn('MEMBER', '甲村党支部', { memberId: id(5) })
     expect((await see(gatheringId, other)).roster.find(({ memberId }) => memberId === id(3))).toMatchObject({
       state: 'LEAVE',
       leaveReason: null,
@@ -219,8 +219,8 @@ describe('the old and ill', () => {
 
     const list = await recorder.call(exemptions.listExemptions, { params: { organisationId: params.organisationId } })
     expect(list).toMatchObject({ items: [{ memberId: id(9), visits: [{ brought: '新党章' }] }], means: [{ ruleId: 'MEET-EXEMPT' }, {}] })
-    const neighbour = await place.signIn('BRANCH_SECRETARY', '乙村党支部')
-    const there = { organisationId: place.node('乙村党支部').id }
+    const neighbour = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
+    const there = { organisationId: testApp.node('乙村党支部').id }
     expect((await neighbour.call(exemptions.listExemptions, { params: there })).items).toEqual([])
     expect(await neighbour.refusal(exemptions.putHomeVisit, { ...visit, params: { ...visit.params, ...there } })).toMatchObject({
       status: 404,
@@ -312,7 +312,7 @@ describe('minutes', () => {
     const { version } = await recorder.call(recording.putRecord, { params: at(gatheringId), body })
     const again = await recorder.call(recording.putRecord, { params: at(gatheringId), body: { ...body, version } })
     expect(again.version).toBe(version)
-    const { count } = await place.inside((ctx) =>
+    const { count } = await testApp.inside((ctx) =>
       ctx.get(sql<{ count: number }>`
         select count(*)::int as count from platform.event where subject_id = ${gatheringId} and type = 'meetings.gathering.recorded'`),
     )
@@ -325,7 +325,7 @@ describe('minutes', () => {
     const written = await write(gatheringId, { hostId: id(3), sign: true })
     expect(written.signatures).toMatchObject([{ as: 'RECORDER', name: '白云芬' }])
     const signing = (person: Person, version: number) => ({ person, asked: { params: at(gatheringId), body: { version } } })
-    const stranger = await place.signIn('MEMBER', '甲村党支部', { memberId: id(6) })
+    const stranger = await testApp.signIn('MEMBER', '甲村党支部', { memberId: id(6) })
     expect(await stranger.refusal(recording.signRecord, signing(stranger, written.version).asked)).toMatchObject({ code: 'NOT_YOURS' })
     expect(await see(gatheringId, member)).toMatchObject({ may: ['contribute', 'sign', 'check'] })
     const signed = await member.call(recording.signRecord, signing(member, written.version).asked)
@@ -388,7 +388,7 @@ describe('the record check', () => {
         `${expected} in ${said.join(' | ')}`,
       ).toBe(true)
     }
-    const above = await place.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const above = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     expect(await above.refusal(recording.checkRecord, { params: at(twin) })).toMatchObject({ status: 403 })
   })
 })
@@ -415,7 +415,7 @@ describe('a group leader', () => {
     expect(written.signatures.map(({ as }) => as).toSorted()).toEqual(['HOST', 'RECORDER'])
     expect(await leader.refusal(recording.confirmGathering, { params, body: { version: written.version } })).toMatchObject({ status: 403 })
     const confirmed = await secretary.call(recording.confirmGathering, { params: at(gatheringId), body: { version: written.version } })
-    expect(confirmed).toMatchObject({ state: 'CONFIRMED', organisationId: place.node('甲村党支部').id })
+    expect(confirmed).toMatchObject({ state: 'CONFIRMED', organisationId: testApp.node('甲村党支部').id })
     const { items } = await leader.call(meetings.listGatherings, { params: { organisationId: group.id } })
     expect(items.map((item) => item.id)).toEqual([gatheringId])
   })

@@ -6,21 +6,21 @@ import { askLeave, getSignInCode, signInToGathering } from '#contract/party-life
 import { getGathering, leaveReasons, notifyGathering, putGathering, startGathering } from '#contract/party-life/meetings'
 import { confirmGathering, putRecord } from '#contract/party-life/record'
 import { listNotifications } from '#contract/portal/notifications'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql, openPool, transact } from '#platform'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let people: Person[]
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
-  const ids = await place.addMembers('甲村党支部', 100)
+  testApp = await createTestApp()
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
+  const ids = await testApp.addMembers('甲村党支部', 100)
   people = []
-  for (const memberId of ids) people.push(await place.signIn('MEMBER', '甲村党支部', { memberId }))
+  for (const memberId of ids) people.push(await testApp.signIn('MEMBER', '甲村党支部', { memberId }))
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const now = () => new Date().toISOString()
 const person = (n: number): Person => {
@@ -28,7 +28,7 @@ const person = (n: number): Person => {
   if (found === undefined) throw new Error(`no person ${n}`)
   return found
 }
-const at = (gatheringId: string) => ({ organisationId: place.node('甲村党支部').id, gatheringId })
+const at = (gatheringId: string) => ({ organisationId: testApp.node('甲村党支部').id, gatheringId })
 
 async function begun(mode: 'ONSITE' | 'HYBRID' = 'HYBRID'): Promise<string> {
   const gatheringId = await planned(mode)
@@ -52,7 +52,7 @@ const asked = (gatheringId: string, memberId: string, body: Omit<How, 'deviceAt'
 })
 const online = (gatheringId: string, by: Person) => by.call(signInToGathering, asked(gatheringId, by.memberId, { how: 'ONLINE' }))
 const written = (gatheringId: string) =>
-  place.inside((ctx) =>
+  testApp.inside((ctx) =>
     ctx.get(sql<{ events: number; audits: number; present: number }>`
       select (select count(*)::int from platform.event where type = 'meetings.attendance.signedIn' and data->>'gatheringId' = ${gatheringId}) as events,
         (select count(*)::int from platform.audit where operation = 'meetings.signInToGathering'
@@ -135,13 +135,13 @@ describe('by oneself', () => {
     expect(await person(0).refusal(signInToGathering, asked(randomUUID(), person(0).memberId, { how: 'ONLINE' }))).toMatchObject({
       status: 404,
     })
-    const guest = await place.signIn('MEMBER', '甲村党支部', { memberId: randomUUID() })
+    const guest = await testApp.signIn('MEMBER', '甲村党支部', { memberId: randomUUID() })
     const gatheringId = await begun()
     expect(await guest.refusal(signInToGathering, asked(gatheringId, guest.memberId, { how: 'ONLINE' }))).toMatchObject({
       code: 'NOT_ON_ROSTER',
     })
-    const [other] = await place.addMembers('丙村党支部', 1)
-    const stranger = await place.signIn('MEMBER', '丙村党支部', { memberId: other ?? '' })
+    const [other] = await testApp.addMembers('丙村党支部', 1)
+    const stranger = await testApp.signIn('MEMBER', '丙村党支部', { memberId: other ?? '' })
     expect(await stranger.refusal(signInToGathering, asked(gatheringId, stranger.memberId, { how: 'ONLINE' }))).toMatchObject({
       status: 404,
     })
@@ -179,7 +179,7 @@ describe('by oneself', () => {
       (item) => item.kind === 'meetings.leave' && item.href.includes(gatheringId),
     )
     expect(told).toHaveLength(1)
-    const events = await place.inside((ctx) =>
+    const events = await testApp.inside((ctx) =>
       ctx.query(
         sql<{
           data: unknown
@@ -205,7 +205,7 @@ describe('all at once', () => {
     expect(answers.map((answer) => answer.memberId)).toEqual(people.map((one) => one.memberId))
     expect(answers.every((answer) => !answer.repeated)).toBe(true)
     expect(await written(gatheringId)).toEqual({ events: 100, audits: 100, present: 100 })
-    const actors = await place.inside((ctx) =>
+    const actors = await testApp.inside((ctx) =>
       ctx.query(sql<{ accountId: string }>`
         select distinct account_id as "accountId" from platform.event where type = 'meetings.attendance.signedIn' and data->>'gatheringId' = ${gatheringId}`),
     )
@@ -239,7 +239,7 @@ describe('all at once', () => {
   test('a call that PostgreSQL itself refuses fails alone', async () => {
     const gatheringId = await begun()
     const unlucky = person(5)
-    const owner = openPool(place.url, 'owner', 1)
+    const owner = openPool(testApp.url, 'owner', 1)
     const alter = (change: string) => transact(owner, (ctx) => ctx.query(sql.raw(`alter table meetings.attendance ${change}`)))
     await alter(
       `add constraint unlucky check (member_id <> '${unlucky.memberId}' or gathering_id <> '${gatheringId}' or state = 'EXPECTED')`,

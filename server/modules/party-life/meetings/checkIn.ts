@@ -7,7 +7,7 @@
 import { timingSafeEqual } from 'node:crypto'
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/attendance'
-import { attempt, type Call, cannot, type Context, DomainError, isSpent, type Secrets, sql } from '#platform'
+import { rateLimit, type Call, domainError, type Context, DomainError, isRateLimited, type Secrets, sql } from '#platform'
 import { signedIn } from './confirmed.ts'
 import { notOnRoster, notYours } from './steps.ts'
 import type { State } from './states.ts'
@@ -56,25 +56,25 @@ type SignIn = Call<typeof contract.signInToGathering>
 type Answer = z.output<typeof contract.signInToGathering.returns>
 
 const expired = () =>
-  cannot(
+  domainError(
     'CODE_EXPIRED',
     '这个签到码已过期。请扫现场屏幕上最新的码，或请记录人点名。',
     'This code has expired. Scan the one now on the screen, or ask the recorder.',
   )
 const wrongDigits = () =>
-  cannot(
+  domainError(
     'CODE_EXPIRED',
     '数字不对或已经换了。请输入屏幕上现在的六位数字，或扫码。',
     'These digits are wrong or have changed. Type the six now on the screen, or scan the code.',
   )
 const tooOften = () =>
-  cannot(
+  domainError(
     'CODE_EXPIRED',
     '数字输错太多次，这次活动不能再用数字签到。请扫现场的码，或请记录人点名。',
     'Wrong digits were typed too often for this gathering. Scan the code there, or ask the recorder.',
   )
 const onsiteOnly = () =>
-  cannot('OUTSIDE_WINDOW', '这次活动只在现场进行，请扫现场的签到码。', 'This gathering is on site only; scan the code there.')
+  domainError('OUTSIDE_WINDOW', '这次活动只在现场进行，请扫现场的签到码。', 'This gathering is on site only; scan the code there.')
 
 interface Found {
   n: number
@@ -92,7 +92,7 @@ const keyOf = (secrets: Secrets, call: SignIn): Buffer | null =>
   isTyped(call) ? secrets.passing('sign-in tries', `${call.params.memberId}:${call.params.gatheringId}`.toLowerCase()) : null
 
 const tries = 'meetings.signIn'
-const spent = (ctx: Context) => isSpent(ctx, tries, sql<Buffer | null>`asked.tries`, mostWrong, wrongSeconds)
+const spent = (ctx: Context) => isRateLimited(ctx, tries, sql<Buffer | null>`asked.tries`, mostWrong, wrongSeconds)
 
 /**
  * Refuses codes that are wrong, in memory. Of many digits that one person sends at once only those before the first wrong one are looked at: all others
@@ -109,7 +109,7 @@ async function judgeCodes(ctx: Context, secrets: Secrets, calls: readonly SignIn
     if (key !== null) wrong.set(name, key)
   }
   for (const key of wrong.values()) {
-    await attempt(ctx, tries, key, mostWrong, wrongSeconds).catch((error: unknown) => {
+    await rateLimit(ctx, tries, key, mostWrong, wrongSeconds).catch((error: unknown) => {
       if (!(error instanceof DomainError)) throw error
       calls.forEach((call, n) => {
         if (keyOf(secrets, call)?.equals(key) === true) outcomes[n] = tooOften()
@@ -196,7 +196,7 @@ function explained(row: Found, call: SignIn, now: Date): Answer | DomainError {
     return { memberId: call.params.memberId, state: row.before, confirmedAt: row.at ?? now.toISOString(), repeated: true }
   }
   if (row.state !== 'IN_PROGRESS') {
-    return cannot(
+    return domainError(
       'WRONG_STATE',
       '活动还没有开始，或已经结束，不能签到。如您到了会，请告诉记录人。',
       'The gathering is not in progress. If you were there, tell the recorder.',

@@ -9,22 +9,22 @@ import { putChange } from '#contract/directory/organisations'
 import { putFeed } from '#contract/portal/papers'
 import { amendGathering, confirmGathering, putRecord } from '#contract/party-life/record'
 import { putStudyPlan } from '#contract/party-life/study'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addDays, addMonths, dayOf } from '#rules'
 import { earlierToday } from '../../../test/gathering.ts'
 
 const today = dayOf(new Date())
-let place: OpenTestHouse
+let testApp: TestApp
 let clerk: Person
 let seated: string[]
 beforeAll(async () => {
-  place = await openTestHouse()
-  clerk = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
-  seated = [...(await place.addMembers('甲村党支部', 4)).slice(0, 2), ...(await place.addMembers('乙村党支部', 3)).slice(0, 1)]
+  testApp = await createTestApp()
+  clerk = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  seated = [...(await testApp.addMembers('甲村党支部', 4)).slice(0, 2), ...(await testApp.addMembers('乙村党支部', 3)).slice(0, 1)]
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
-const organisationId = () => place.node('甲镇党委').id
+const organisationId = () => testApp.node('甲镇党委').id
 const term = (memberIds: readonly string[]) => ({
   params: { organisationId: organisationId(), changeId: randomUUID() },
   body: {
@@ -65,8 +65,8 @@ test('its clerk plans, those in office are told wherever they belong, and one of
     code: 'KIND_NOT_APPLICABLE',
   })
   const [memberId = '', other = '', far = ''] = seated
-  const member = await place.signIn('MEMBER', '甲村党支部', { memberId, name: '白世志' })
-  await place.signIn('MEMBER', '乙村党支部', { memberId: far, name: '黄开才' })
+  const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId, name: '白世志' })
+  await testApp.signIn('MEMBER', '乙村党支部', { memberId: far, name: '黄开才' })
   await seat(seated)
   expect((await clerk.ask(meetings.putGathering, { params, body: plan('THEME_DAY') })).body).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
   await clerk.call(meetings.putGathering, { params, body: plan('COMMITTEE_MEETING') })
@@ -119,13 +119,13 @@ test('its clerk plans, those in office are told wherever they belong, and one of
   })
 
   // Was: those with a seat were asked to agree and could not; who could, above, never heard of it.
-  const above = await place.signIn('COMMITTEE_ADMIN', '甲县委')
+  const above = await testApp.signIn('COMMITTEE_ADMIN', '甲县委')
   const amendment = {
     params: { ...held, amendmentId: randomUUID() },
     body: { field: 'minutes' as const, new: '研究了换届。', reason: '漏字' },
   }
   expect(await clerk.refusal(amendGathering, amendment)).toMatchObject({ code: 'AGREEMENT_NEEDED' })
-  await place.catchUp()
+  await testApp.catchUp()
   const asked = async (person: Person) =>
     (await person.call(listNotifications)).items.filter(({ kind }) => kind === 'identity.toAgree').length
   expect([await asked(above), await asked(member)]).toEqual([1, 0])
@@ -136,7 +136,7 @@ test('its clerk plans, those in office are told wherever they belong, and one of
 })
 
 test('the records of its branches stay theirs', async () => {
-  const params = { organisationId: place.node('甲村党支部').id, gatheringId: randomUUID() }
+  const params = { organisationId: testApp.node('甲村党支部').id, gatheringId: randomUUID() }
   expect(await clerk.refusal(meetings.putGathering, { params, body: plan('THEME_DAY') })).toMatchObject({ status: 403 })
 })
 
@@ -147,18 +147,18 @@ test('the theory study group is that of the committee, and its clerk says what i
   expect((await clerk.call(meetings.notifyGathering, { params })).roster.every(({ memberId }) => seated.includes(memberId))).toBe(true)
   const items = [{ id: randomUUID(), packId: null, title: '乡村振兴', minutes: 60 }]
   expect(await clerk.call(putStudyPlan, { params, body: { items, version: 0 } })).toMatchObject({ minutes: 60, mayChange: true })
-  const branch = { organisationId: place.node('甲村党支部').id, gatheringId: randomUUID() }
-  const secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
+  const branch = { organisationId: testApp.node('甲村党支部').id, gatheringId: randomUUID() }
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
   const refused = await secretary.ask(meetings.putGathering, { params: branch, body: plan('THEORY_STUDY') })
   expect(refused.body).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
 })
 
 // Was: whoever had a seat in the committee read what every branch below had recorded, also of its committee.
 test('a seat in the committee opens its own meetings, and none of the branches below', async () => {
-  const asSeated = await place.signIn('GUEST', '甲镇党委', { memberId: seated[2] ?? '' })
-  const secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
+  const asSeated = await testApp.signIn('GUEST', '甲镇党委', { memberId: seated[2] ?? '' })
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
   const own = { organisationId: organisationId(), gatheringId: randomUUID() }
-  const params = { organisationId: place.node('甲村党支部').id, gatheringId: randomUUID() }
+  const params = { organisationId: testApp.node('甲村党支部').id, gatheringId: randomUUID() }
   await clerk.call(meetings.putGathering, { params: own, body: plan('COMMITTEE_MEETING') })
   await secretary.call(meetings.putGathering, { params, body: plan('THEME_DAY') })
 
@@ -172,8 +172,8 @@ test('a seat in the committee opens its own meetings, and none of the branches b
 
 // Was: from above somebody of another town was seated, whom no meeting of the committee expected and no notice reached.
 test('a seat is for whoever belongs to the committee or below it', async () => {
-  const above = await place.signIn('ORG_DEPARTMENT', '省委')
-  const elsewhere = await place.addMembers('丙村党支部', 1)
+  const above = await testApp.signIn('ORG_DEPARTMENT', '省委')
+  const elsewhere = await testApp.addMembers('丙村党支部', 1)
   const refused = await above.refusal(putChange, term(elsewhere))
   expect(refused).toMatchObject({ code: 'CHANGE_NOT_POSSIBLE', title: expect.stringContaining('先转接到这里') as string })
 })

@@ -1,8 +1,8 @@
 /** Confirming by a second person, and filing. */
-import { cannot, type Context, relation, DomainError, sql } from '#platform'
+import { domainError, type Context, relation, DomainError, sql } from '#platform'
 import { decidersAt, type Heads, headsOf, verdictOn } from '#rules'
 import { digest, digestInWords, mustBeAsConfirmed } from './digest.ts'
-import type { Reach } from './scope.ts'
+import type { MeetingScope } from './scope.ts'
 import { askNobody, isGivenBack } from './contributors.ts'
 import { rosterRows, type Stored, stored } from './read.ts'
 import { mustSaySomething, putSignature } from './sign.ts'
@@ -25,14 +25,14 @@ export async function fixVerdicts(ctx: Context, gathering: Stored, counted: Head
 }
 
 const givenBack = () =>
-  cannot(
+  domainError(
     'WRONG_STATE',
     '这份记录已退回修改，重新写好后才能确认。',
     'This record was given back to be corrected; it can be confirmed once it is written again.',
   )
 
 /** Confirms the record, by somebody who changed no part of it (`contributors.ts`); fixes verdicts, counts and digest. The host who confirms signs with it. */
-export async function confirm(ctx: Context, organisation: Reach, id: string, version: number): Promise<void> {
+export async function confirm(ctx: Context, organisation: MeetingScope, id: string, version: number): Promise<void> {
   const { county } = organisation
   const gathering = await stored(ctx, organisation, id, true)
   const again = (gathering.state === 'CONFIRMED' || gathering.state === 'ARCHIVED') && version < gathering.version
@@ -64,7 +64,7 @@ export async function confirm(ctx: Context, organisation: Reach, id: string, ver
   })
 }
 
-export async function archive(ctx: Context, organisation: Reach, id: string): Promise<void> {
+export async function archive(ctx: Context, organisation: MeetingScope, id: string): Promise<void> {
   const gathering = await stored(ctx, organisation, id, true)
   if (gathering.state === 'ARCHIVED') return
   assertMay('archive', gathering.state)

@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { putContribution } from '#contract/party-life/attendance'
 import type * as contract from '#contract/party-life/meetings'
 import type { BodyOf } from '#contract/operation'
-import { type Context, DomainError, insert, type Node, sql, wrong } from '#platform'
+import { type Context, DomainError, insert, type Node, sql, validationError } from '#platform'
 import { callRoll } from './hold.ts'
 import { tellKeepers } from './notice.ts'
 import { stored } from './read.ts'
@@ -50,7 +50,7 @@ export async function contribute(ctx: Context, organisation: Node, gatheringId: 
     select name from meetings.attendance where county = ${county} and gathering_id = ${gatheringId} and member_id = ${memberId}`)
   if (own === undefined || memberId === null) throw notOnRoster()
   if (text.trim() === '' && fileId === null) {
-    throw wrong('INVALID', 'body.text', '说几句或录一段再发。', 'Say something or record it first.')
+    throw validationError('INVALID', 'body.text', '说几句或录一段再发。', 'Say something or record it first.')
   }
   const { said } = await ctx.get(sql<{ said: number }>`
     select count(*)::int as said from meetings.contribution where county = ${county} and gathering_id = ${gatheringId} and member_id = ${memberId}`)
@@ -90,7 +90,7 @@ async function checkFile(ctx: Context, fileId: string | null): Promise<void> {
   if (fileId === null) return
   const own = await ctx.find(sql`select id from platform.file where id = ${fileId} and account_id = ${ctx.account.id}`)
   if (own === undefined)
-    throw wrong('INVALID', 'body.fileId', '没有找到这段录音，请重新发送。', 'There is no such recording of yours; send it again.')
+    throw validationError('INVALID', 'body.fileId', '没有找到这段录音，请重新发送。', 'There is no such recording of yours; send it again.')
 }
 
 /** The recorder decides: it counts as present online, or it does not. Somebody in the room stays there. @throws DomainError NOT_FOUND, WRONG_STATE */

@@ -13,12 +13,12 @@ import { listAgreements } from '#contract/portal/agreements'
 import { listNotifications } from '#contract/portal/notifications'
 import { amendGathering, confirmGathering, giveRecordBack, putRecord } from '#contract/party-life/record'
 import { putAct } from '#contract/portal/sync'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { notify, sql } from '#platform'
 import { beginThemeDay } from '../../../test/gathering.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let ids: string[]
 let secretary: Person
 let recorder: Person
@@ -28,17 +28,17 @@ const branch = '甲村党支部'
 type Params = { organisationId: string; gatheringId: string }
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  ids = await place.addMembers(branch, 3)
+  testApp = await createTestApp()
+  ids = await testApp.addMembers(branch, 3)
   // Whoever registered them looks after the branch no longer.
-  await place.inside((ctx) =>
-    ctx.query(sql`update platform.post set until_day = current_date - 1 where node_id = ${place.node(branch).id}`),
+  await testApp.inside((ctx) =>
+    ctx.query(sql`update platform.post set until_day = current_date - 1 where node_id = ${testApp.node(branch).id}`),
   )
-  secretary = await place.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: id(0) })
-  recorder = await place.signIn('RECORDER', branch, { name: '白云芬', memberId: id(1) })
-  committee = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: id(0) })
+  recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬', memberId: id(1) })
+  committee = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const id = (n: number): string => ids[n] ?? ''
 const see = (params: Params, by = recorder) => by.call(getGathering, { params })
@@ -59,7 +59,7 @@ const toldTo = async (person: Person, { gatheringId }: Params) => {
 }
 
 test('a secretary who corrected the roll does not confirm; the refusal and the page name who may, and they are told', async () => {
-  const { params } = await beginThemeDay(recorder, place.node(branch))
+  const { params } = await beginThemeDay(recorder, testApp.node(branch))
   await write(recorder, params)
   expect(await see(params, secretary)).toMatchObject({ may: expect.arrayContaining(['confirm']), confirmers: [{ name: '李阿普' }] })
   expect([await toldTo(secretary, params), await toldTo(committee, params)]).toEqual([1, 0])
@@ -83,7 +83,7 @@ test('a secretary who corrected the roll does not confirm; the refusal and the p
 
 // Was: the record of a committee was confirmed by the one whom it calls absent.
 test('whoever was not there does not confirm what was said there', async () => {
-  const { params } = await beginThemeDay(recorder, place.node(branch))
+  const { params } = await beginThemeDay(recorder, testApp.node(branch))
   await write(recorder, params)
   expect(await toldTo(secretary, params)).toBe(1)
   await mark(recorder, params, id(0), 'ABSENT')
@@ -94,7 +94,7 @@ test('whoever was not there does not confirm what was said there', async () => {
 
 // Was: whoever found something wrong could only confirm it all the same, or write it anew and lose the right to confirm.
 test('a record is given back with a word what is wrong, and comes again when it is written again', async () => {
-  const { params } = await beginThemeDay(recorder, place.node(branch))
+  const { params } = await beginThemeDay(recorder, testApp.node(branch))
   await write(recorder, params)
   const asked = async () =>
     (await recorder.call(listNotifications, { query: { asking: 'true' } })).items.filter(({ href }) => href.includes(params.gatheringId))
@@ -103,7 +103,7 @@ test('a record is given back with a word what is wrong, and comes again when it 
   await secretary.call(giveRecordBack, back)
   await secretary.call(giveRecordBack, back)
   // Was: 今天 looked through the newest notices only, and what waited longest was gone.
-  await place.inside(async (ctx) => {
+  await testApp.inside(async (ctx) => {
     const word = { zh: '新', en: 'new' }
     const news = { accountId: recorder.accountId, kind: 'a.word', title: word, body: word, because: word, href: '/' }
     await notify(
@@ -124,7 +124,7 @@ test('a record is given back with a word what is wrong, and comes again when it 
 })
 
 test('in a branch of three the recorder confirms what the secretary wrote, and nobody above is asked', async () => {
-  const { params } = await beginThemeDay(secretary, place.node(branch))
+  const { params } = await beginThemeDay(secretary, testApp.node(branch))
   await mark(secretary, params, id(2), 'PRESENT_ONSITE')
   await write(secretary, params)
   expect(await see(params)).toMatchObject({ may: expect.arrayContaining(['confirm']), confirmers: [{ name: '白云芬' }] })
@@ -133,25 +133,25 @@ test('in a branch of three the recorder confirms what the secretary wrote, and n
 })
 
 test('two accounts of one person are one person', async () => {
-  const { params } = await beginThemeDay(recorder, place.node(branch))
+  const { params } = await beginThemeDay(recorder, testApp.node(branch))
   await write(recorder, params)
-  const second = await place.signIn('BRANCH_SECRETARY', branch, { name: '白云芬', memberId: id(1) })
+  const second = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '白云芬', memberId: id(1) })
   expect(await second.refusal(confirmGathering, await confirmation(params))).toMatchObject({ code: 'SAME_PERSON' })
   expect((await see(params)).confirmers.map(({ name }) => name)).toEqual(['李阿普'])
 })
 
 // Was: a secretary whose post was given to a number that is not in their file signed in with the one that is, and confirmed their own record.
 test('an account without a record and one of the same name with a record are one person', async () => {
-  const unknown = await place.signIn('BRANCH_SECRETARY', branch, { name: '白云芬' })
-  const { params } = await beginThemeDay(unknown, place.node(branch))
+  const unknown = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '白云芬' })
+  const { params } = await beginThemeDay(unknown, testApp.node(branch))
   await write(unknown, params)
   expect(await recorder.refusal(confirmGathering, await confirmation(params))).toMatchObject({ code: 'SAME_PERSON' })
   expect((await see(params)).confirmers.map(({ name }) => name)).toEqual(['李阿普'])
-  await place.inside((ctx) => ctx.query(sql`update platform.post set until_day = current_date - 1 where id = ${unknown.postId}`))
+  await testApp.inside((ctx) => ctx.query(sql`update platform.post set until_day = current_date - 1 where id = ${unknown.postId}`))
 })
 
 test('marking oneself before it is written, and saying again what stands there already, is no change of the record', async () => {
-  const { params } = await beginThemeDay(recorder, place.node(branch))
+  const { params } = await beginThemeDay(recorder, testApp.node(branch))
   await mark(recorder, params, id(2), 'PRESENT_ONSITE')
   await mark(secretary, params, id(0), 'PRESENT_ONSITE')
   await write(recorder, params)
@@ -161,7 +161,7 @@ test('marking oneself before it is written, and saying again what stands there a
 
 // Was: an absent secretary marked himself present in a record that was one short, and confirmed it alone.
 test('marking oneself in a written record is a change of it', async () => {
-  const { params } = await beginThemeDay(recorder, place.node(branch))
+  const { params } = await beginThemeDay(recorder, testApp.node(branch))
   await write(recorder, params)
   await mark(secretary, params, id(0), 'PRESENT_ONSITE')
   expect(await secretary.refusal(confirmGathering, await confirmation(params))).toMatchObject({ code: 'SAME_PERSON' })
@@ -169,14 +169,14 @@ test('marking oneself in a written record is a change of it', async () => {
 
 // Was: whoever sent record and confirmation in one moment confirmed their own minutes.
 test('a confirmation that arrives while the record is being written finds whose it is', async () => {
-  const { params } = await beginThemeDay(secretary, place.node(branch))
+  const { params } = await beginThemeDay(secretary, testApp.node(branch))
   await write(secretary, params)
   const { version } = await see(params)
   let ready = () => {}
   const written = new Promise<void>((done) => (ready = done))
   const state = (to: string) => sql`update meetings.gathering set state = ${to} where id = ${params.gatheringId}`
-  await place.inside((ctx) => ctx.query(state('IN_PROGRESS')))
-  const slow = place.inside(async (ctx) => {
+  await testApp.inside((ctx) => ctx.query(state('IN_PROGRESS')))
+  const slow = testApp.inside(async (ctx) => {
     await ctx.query(state('DRAFT_MINUTES'))
     ready()
     await pause(300)
@@ -188,7 +188,7 @@ test('a confirmation that arrives while the record is being written finds whose 
 })
 
 test('what was changed without a network and arrives later counts alike', async () => {
-  const { params } = await beginThemeDay(recorder, place.node(branch))
+  const { params } = await beginThemeDay(recorder, testApp.node(branch))
   await write(recorder, params)
   const now = new Date().toISOString()
   const rows = [{ memberId: id(2), state: 'ABSENT', deviceAt: now }]
@@ -200,9 +200,9 @@ test('what was changed without a network and arrives later counts alike', async 
 
 /** Seen to fail: only posts confirmed, and a branch whose secretary wrote the minutes waited for its township. */
 test('where the secretary alone holds a post, another of the branch committee confirms, is named and told; a member without a seat does not', async () => {
-  const small = place.node('乙村党支部')
-  const [first = '', second = '', third = ''] = await place.addMembers(small, 3)
-  await place.inside(async (ctx) => {
+  const small = testApp.node('乙村党支部')
+  const [first = '', second = '', third = ''] = await testApp.addMembers(small, 3)
+  await testApp.inside(async (ctx) => {
     await ctx.query(sql`update platform.post set until_day = current_date - 1 where node_id = ${small.id}`)
     await ctx.query(
       sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on) values (${small.id}, 1, '2024-01-01', '2099-01-01')`,
@@ -218,10 +218,10 @@ test('where the secretary alone holds a post, another of the branch committee co
       },
     ])
   })
-  const alone = await place.signIn('BRANCH_SECRETARY', small, { name: '王大山', memberId: first })
-  const asMember = await place.signIn('MEMBER', small, { name: '王大山', memberId: first })
-  const seated = await place.signIn('MEMBER', small, { name: '李小河', memberId: second })
-  const other = await place.signIn('MEMBER', small, { name: '张三', memberId: third })
+  const alone = await testApp.signIn('BRANCH_SECRETARY', small, { name: '王大山', memberId: first })
+  const asMember = await testApp.signIn('MEMBER', small, { name: '王大山', memberId: first })
+  const seated = await testApp.signIn('MEMBER', small, { name: '李小河', memberId: second })
+  const other = await testApp.signIn('MEMBER', small, { name: '张三', memberId: third })
   const { params, at } = await beginThemeDay(alone, small)
   const { version } = await see(params, alone)
   const body = { actualStart: at, actualEnd: new Date().toISOString(), hostId: first, agenda: [], minutes: '学习。', version }
@@ -248,7 +248,7 @@ test('where the secretary alone holds a post, another of the branch committee co
 
 // Was: 今天 showed it as waiting for confirmation to whoever had written it, and to whoever had given it back.
 test('in the list of a branch a record waits for whoever confirms it, and for nobody while it is given back', async () => {
-  const { params } = await beginThemeDay(recorder, place.node(branch))
+  const { params } = await beginThemeDay(recorder, testApp.node(branch))
   const waits = () =>
     Promise.all(
       [recorder, secretary].map(async (person) => {

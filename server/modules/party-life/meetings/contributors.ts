@@ -3,9 +3,9 @@
  * was not there; it is up to the others of the branch, or to its superior where none is left, and those are told.
  */
 import { holds, ofMembership } from '#contract/roles'
-import { another, isSeated, type Other, whoElse } from '#modules/directory/organisations'
-import { type Context, DomainError, type Hands, type Node, sql, takeBack, tell } from '#platform'
-import type { Reach } from './scope.ts'
+import { another, isSeated, type Other, listAlternateApprovers } from '#modules/directory/organisations'
+import { type Context, DomainError, type Contributors, type Node, sql, retractNotifications, notifyAll } from '#platform'
+import type { MeetingScope } from './scope.ts'
 import { type ListRow, type Stored, stored } from './read.ts'
 import { assertMay } from './states.ts'
 import { set } from './steps.ts'
@@ -16,21 +16,22 @@ export const withHand = (ctx: Context, { hands }: Pick<Stored, 'hands'>): string
 type Held = Pick<Stored, 'id' | 'hands' | 'recorderAccountId'>
 
 /** Who may not confirm it. Whoever is marked as away has not heard what it says. */
-const notOf = ({ county }: Reach, { id, hands, recorderAccountId }: Held): Hands => ({
+const notOf = ({ county }: MeetingScope, { id, hands, recorderAccountId }: Held): Contributors => ({
   accounts: recorderAccountId === null ? hands : [...hands, recorderAccountId],
   subjects: sql`array(select r.member_id from meetings.attendance r
     where r.county = ${county} and r.gathering_id = ${id} and r.state in ('ABSENT', 'LEAVE', 'EXCUSED_LONG_TERM'))`,
 })
 
 /** Was it given back, and not written again since? Where the branch has ended nobody is left to write it. */
-export const isGivenBack = ({ ended }: Reach, { recordHash }: Pick<Stored, 'recordHash'>): boolean => !ended && recordHash?.length === 0
+export const isGivenBack = ({ ended }: MeetingScope, { recordHash }: Pick<Stored, 'recordHash'>): boolean =>
+  !ended && recordHash?.length === 0
 
 /** Whose turn it is to confirm. */
-export const confirmersOf = async (ctx: Context, branch: Reach, gathering: Held & Pick<Stored, 'recordHash'>): Promise<Other[]> =>
-  isGivenBack(branch, gathering) ? [] : whoElse(ctx, branch, 'confirm:gathering', notOf(branch, gathering))
+export const confirmersOf = async (ctx: Context, branch: MeetingScope, gathering: Held & Pick<Stored, 'recordHash'>): Promise<Other[]> =>
+  isGivenBack(branch, gathering) ? [] : listAlternateApprovers(ctx, branch, 'confirm:gathering', notOf(branch, gathering))
 
 /** May the caller confirm it, in the post they act in? */
-export const mayConfirm = async (ctx: Context, branch: Reach, others: readonly Other[]): Promise<boolean> => {
+export const mayConfirm = async (ctx: Context, branch: MeetingScope, others: readonly Other[]): Promise<boolean> => {
   const { account, post } = ctx.caller
   if (post === null || !holds(post.role, 'confirm:gathering') || !others.some(({ accountId }) => accountId === account?.id)) return false
   return !ofMembership.includes(post.role) || isSeated(ctx, branch.id)
@@ -47,7 +48,7 @@ export async function waitsForMe(ctx: Context, { id, state, organisationId }: Li
  * Who may not confirm this gathering; nobody, unless it waits for confirmation. Locks it first and looks at its state then: a record may be on its way in
  * the same moment, by whoever asks.
  */
-export async function handsIn(ctx: Context, branch: Reach, gatheringId: string): Promise<Hands> {
+export async function handsIn(ctx: Context, branch: MeetingScope, gatheringId: string): Promise<Contributors> {
   const gathering = await ctx.find(sql<Held & Pick<Stored, 'state'>>`
     select id, state, hands, recorder_account_id from meetings.gathering
     where county = ${branch.county} and id = ${gatheringId} and organisation_id = ${branch.id} for update`)
@@ -56,16 +57,16 @@ export async function handsIn(ctx: Context, branch: Reach, gatheringId: string):
 }
 
 /** Tells those whose turn it is to confirm, each once; nobody else is asked any more. Nobody is while it is given back. */
-export async function tellConfirmers(ctx: Context, branch: Reach, gathering: Stored): Promise<void> {
+export async function tellConfirmers(ctx: Context, branch: MeetingScope, gathering: Stored): Promise<void> {
   if (isGivenBack(branch, gathering)) return
   const others = await confirmersOf(ctx, branch, gathering)
-  await takeBack(ctx, [toCorrect(gathering.id)])
-  await takeBack(
+  await retractNotifications(ctx, [toCorrect(gathering.id)])
+  await retractNotifications(
     ctx,
     [toConfirm(gathering.id)],
     others.map(({ accountId }) => accountId),
   )
-  await tell(ctx, others, {
+  await notifyAll(ctx, others, {
     kind: 'meetings.toConfirm',
     title: { zh: `请您确认会议记录：${gathering.title}`, en: `Please confirm the record: ${gathering.title}` },
     body: { zh: `${branch.name}的记录写好了，看过没有出入就可以确认。`, en: `${branch.name} has written it; confirm it if it is right.` },
@@ -92,7 +93,7 @@ const toConfirm = (gatheringId: string) => `meetings.toConfirm:${gatheringId}`
 const toCorrect = (gatheringId: string) => `meetings.toCorrect:${gatheringId}`
 
 /** It is confirmed: nobody is asked any more. */
-export const askNobody = (ctx: Context, gatheringId: string) => takeBack(ctx, [toConfirm(gatheringId), toCorrect(gatheringId)])
+export const askNobody = (ctx: Context, gatheringId: string) => retractNotifications(ctx, [toConfirm(gatheringId), toCorrect(gatheringId)])
 
 /**
  * Gives the record back to whoever wrote it, with a word what is wrong; twice is once. Until it is written again nobody is asked to confirm it.
@@ -100,7 +101,7 @@ export const askNobody = (ctx: Context, gatheringId: string) => takeBack(ctx, [t
  */
 export async function giveBack(
   ctx: Context,
-  branch: Reach,
+  branch: MeetingScope,
   id: string,
   { reason, version }: { reason: string; version: number },
 ): Promise<void> {
@@ -113,7 +114,7 @@ export async function giveBack(
   await askNobody(ctx, id)
   const { name } = ctx.account
   if (gathering.recorderAccountId !== null) {
-    await tell(ctx, [gathering.recorderAccountId], {
+    await notifyAll(ctx, [gathering.recorderAccountId], {
       kind: 'meetings.toCorrect',
       title: { zh: `请改会议记录：${gathering.title}`, en: `Please correct the record: ${gathering.title}` },
       body: { zh: `${name}：${reason}`, en: `${name}: ${reason}` },

@@ -1,7 +1,7 @@
 /** Given the whole demo as `npm start` makes it: what must never be false of records holds for the history that was written set-based. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
-import { checkIdentityNumber, dayOf, everywhere, headsOf, verdictOn } from '#rules'
+import { type TestApp, createTestApp } from '#test-app'
+import { checkIdentityNumber, dayOf, nationalDefault, headsOf, verdictOn } from '#rules'
 import { demoId } from '#modules/directory/organisations'
 import { type RawBuilder, sql } from '#platform'
 import { modules } from '../../../modules.ts'
@@ -11,21 +11,21 @@ import { spellPerson } from '#modules/directory/areas'
 /** What duties and the overview compute from these is tested with them. */
 const written = ['areas', 'organisations', 'members', 'meetings', 'floating', 'identity']
 
-let place: OpenTestHouse
+let testApp: TestApp
 
 beforeAll(async () => {
-  place = await openTestHouse([], { spoilt: true })
+  testApp = await createTestApp([], { spoilt: true })
   await seedDemo(
-    place.url,
-    place.house,
+    testApp.url,
+    testApp.app,
     modules.filter((module) => written.includes(module.name)),
     () => {},
   )
 }, 600_000)
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
-const rows = <Row>(query: RawBuilder<Row>) => place.inside((ctx) => ctx.query(query))
-const one = <Row>(query: RawBuilder<Row>) => place.inside((ctx) => ctx.get(query))
+const rows = <Row>(query: RawBuilder<Row>) => testApp.inside((ctx) => ctx.query(query))
+const one = <Row>(query: RawBuilder<Row>) => testApp.inside((ctx) => ctx.get(query))
 const village = demoId('branch', '隔界村')
 
 describe('members', () => {
@@ -48,7 +48,7 @@ describe('members', () => {
       select identity_sealed as identity, identity_hash as hash, identity_masked as masked, born_on as "bornOn" from members.member
       where ('x' || right(id::text, 2))::bit(8)::int % 16 = 0`)
     expect(sealed.length).toBeGreaterThan(1000)
-    const { secrets } = place.house.services
+    const { secrets } = testApp.app.services
     for (const { identity, hash, masked, bornOn } of sealed) {
       const number = secrets.open(identity)
       expect(checkIdentityNumber(number)).toEqual({ ok: true })
@@ -171,7 +171,7 @@ describe('meetings', () => {
     expect(told.length).toBeGreaterThan(500)
     for (const { roster, ...stored } of told) {
       const { segmentId, ...pronounced } = verdictOn({ id: stored.id, kind: stored.kind }, headsOf(roster), {
-        ...everywhere,
+        ...nationalDefault,
         who: stored.kind === 'COMMITTEE_MEETING' ? 'BRANCH_COMMITTEE' : 'MEMBERS',
       })
       expect({ ...pronounced, id: segmentId }).toEqual(stored)

@@ -2,7 +2,7 @@
  * The fingerprint of a confirmed record. Whoever writes to the database can replace the minutes and the fingerprint beside them, but not the audit,
  * which the witness secures: the audit row of confirming, and of each correction, says what the record's fingerprint was then.
  */
-import { cannot, type Context, sql } from '#platform'
+import { domainError, type Context, sql } from '#platform'
 import { settled, type Stored } from './read.ts'
 
 type Of = Pick<Stored, 'county' | 'id'>
@@ -44,7 +44,7 @@ export async function isAltered(ctx: Context, { county, id, state }: Of & Pick<S
 /** @throws DomainError WRONG_STATE when it was altered: a step taken now would vouch for it */
 export async function mustBeAsConfirmed(ctx: Context, gathering: Of & Pick<Stored, 'state'>): Promise<void> {
   if (!(await isAltered(ctx, gathering))) return
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     '这份记录在确认之后被人直接在数据库里改过，不能归档或更正。请联系审计人员，恢复原文后再办。',
     'This record was changed in the database after it was confirmed, so it is neither filed nor corrected. Tell an auditor; once it is restored, try again.',

@@ -12,29 +12,29 @@ import { putMember } from '#contract/directory/members'
 import * as meetings from '#contract/party-life/meetings'
 import { confirmGathering, putRecord } from '#contract/party-life/record'
 import { previewChange, putChange } from '#contract/directory/organisations'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addDays, dayOf } from '#rules'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { departure } from '../../../test/floating.ts'
 import { beginThemeDay } from '../../../test/gathering.ts'
 import { memberBody } from '../../../test/membership.ts'
 
 const today = dayOf(new Date())
-let place: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let town: Person
 let memberIds: string[]
 beforeAll(async () => {
-  place = await openTestHouse()
-  memberIds = await place.addMembers('甲村党支部', 4)
-  await place.addMembers('乙村党支部', 3)
-  secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部', { memberId: memberIds[0] ?? '' })
-  town = await place.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  testApp = await createTestApp()
+  memberIds = await testApp.addMembers('甲村党支部', 4)
+  await testApp.addMembers('乙村党支部', 3)
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { memberId: memberIds[0] ?? '' })
+  town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 test('merging says what is open; afterwards it is called off, posts end, people and their registrations are at the new branch, and nothing new begins', async () => {
-  const [from, into] = [place.node('甲村党支部'), place.node('乙村党支部')]
+  const [from, into] = [testApp.node('甲村党支部'), testApp.node('乙村党支部')]
   const params = { organisationId: from.id, gatheringId: randomUUID() }
   const segments = [{ id: randomUUID(), kind: 'THEME_DAY' as const }]
   const plannedStart = `${addDays(today, 9)}T14:00:00+08:00`
@@ -66,9 +66,9 @@ test('merging says what is open; afterwards it is called off, posts end, people 
   await secretary.call(putRecord, { params: begun.params, body: ended })
 
   const decide = { params: { organisationId: from.id, changeId: randomUUID() }, body: document }
-  const department = await place.signIn('ORG_DEPARTMENT', '甲县委')
-  await agreed(department, () => town.call(putChange, decide))
-  await place.catchUp()
+  const department = await testApp.signIn('ORG_DEPARTMENT', '甲县委')
+  await withApproval(department, () => town.call(putChange, decide))
+  await testApp.catchUp()
 
   expect(await town.call(meetings.getGathering, { params })).toMatchObject({
     state: 'CANCELLED',
@@ -80,7 +80,7 @@ test('merging says what is open; afterwards it is called off, posts end, people 
   const turns = (await town.call(listNotifications)).items.filter(({ kind }) => kind === 'meetings.toConfirm')
   expect(turns.map(({ href }) => href)).toEqual([`/meetings/${from.id}/${begun.params.gatheringId}`])
   // Was: whoever had been rung about the gathering stood on the list of a secretary who was none any more, and on nobody else's.
-  const recorder = await place.signIn('RECORDER', into)
+  const recorder = await testApp.signIn('RECORDER', into)
   const { items: toRing } = await recorder.call(listToRing, { params: { organisationId: into.id } })
   expect(toRing).toMatchObject([
     { id: params.gatheringId, calledOff: true, people: expect.arrayContaining([expect.objectContaining({ memberId: memberIds[2] })]) },

@@ -5,9 +5,20 @@ import type { BodyOf } from '#contract/operation'
 import { byName } from '#modules/directory/areas'
 import { rosterOf } from '#modules/directory/members'
 import { another, pathUnder } from '#modules/directory/organisations'
-import { type Context, DomainError, type Hands, type Node, refuseMisfit, save, Scope, sql, update, wrong } from '#platform'
+import {
+  type Context,
+  DomainError,
+  type Contributors,
+  type Node,
+  assertNoViolation,
+  save,
+  Scope,
+  sql,
+  update,
+  validationError,
+} from '#platform'
 import { citationOf, dayOf, visitAmiss } from '#rules'
-import type { Reach } from './scope.ts'
+import type { MeetingScope } from './scope.ts'
 
 type Exemption = z.output<typeof contract.Exemption>
 type Input = BodyOf<typeof contract.putExemption>
@@ -55,14 +66,14 @@ const find = (ctx: Context, { county, id: organisationId }: Node, id: string) =>
     select ${columns}, e.organisation_id = ${organisationId} as here from meetings.exemption e where e.county = ${county} and e.id = ${id} for update`)
 
 /** Nobody exempts themselves; coming again is one's own word. */
-export const exempted = (ctx: Context, branch: Reach, { memberId, endedOn }: Input): Hands =>
+export const exempted = (ctx: Context, branch: MeetingScope, { memberId, endedOn }: Input): Contributors =>
   endedOn !== null && endedOn <= dayOf(ctx.now) ? {} : another(ctx, branch, 'write:gathering', { subjects: [memberId] })
 
 /**
  * Exempts a member for a year, or ends that. The same request twice is one exemption.
  * @throws DomainError NOT_ON_ROSTER, ID_TAKEN, STALE_VERSION, NOT_FOUND
  */
-export async function putExemption(ctx: Context, branch: Reach, id: string, input: Input): Promise<Exemption> {
+export async function putExemption(ctx: Context, branch: MeetingScope, id: string, input: Input): Promise<Exemption> {
   const { county } = branch
   const { memberId, year, reason, endedOn } = input
   const before = await find(ctx, branch, id)
@@ -80,17 +91,22 @@ export async function putExemption(ctx: Context, branch: Reach, id: string, inpu
 }
 
 /** What an exemption keeps. @throws DomainError NOT_ON_ROSTER, ID_TAKEN */
-async function newlyExempted(ctx: Context, branch: Reach, { memberId, year }: Input) {
+async function newlyExempted(ctx: Context, branch: MeetingScope, { memberId, year }: Input) {
   const roster = await rosterOf(ctx, branch, { groupId: branch.groupId })
   const member = roster.find((row) => row.memberId === memberId)
   if (member === undefined) {
-    throw wrong('NOT_ON_ROSTER', 'body.memberId', '不是这里的党员，请从名单中选择。', 'Not a member here; choose one from the list.')
+    throw validationError(
+      'NOT_ON_ROSTER',
+      'body.memberId',
+      '不是这里的党员，请从名单中选择。',
+      'Not a member here; choose one from the list.',
+    )
   }
   const { taken } = await ctx.get(sql<{ taken: boolean }>`
     select exists (select from meetings.exemption where county = ${branch.county} and organisation_id = ${branch.id} and member_id = ${memberId}
       and year = ${year} and ended_on is null) as taken`)
   if (taken) {
-    throw wrong(
+    throw validationError(
       'ID_TAKEN',
       'body.memberId',
       `${member.name}${year}年已经定过，不用再定。`,
@@ -102,7 +118,7 @@ async function newlyExempted(ctx: Context, branch: Reach, { memberId, year }: In
 }
 
 /** Notes a visit; the same one twice is noted once. @throws DomainError NOT_FOUND, ID_TAKEN, INVALID for a day to come */
-export async function putVisit(ctx: Context, branch: Reach, exemptionId: string, visit: Visit): Promise<Exemption> {
+export async function putVisit(ctx: Context, branch: MeetingScope, exemptionId: string, visit: Visit): Promise<Exemption> {
   const before = await find(ctx, branch, exemptionId)
   if (before === undefined || !before.here) throw new DomainError('NOT_FOUND')
   const { here: _here, ...exemption } = before
@@ -111,7 +127,7 @@ export async function putVisit(ctx: Context, branch: Reach, exemptionId: string,
     if (known.on === visit.on && known.visitors === visit.visitors && known.brought === visit.brought) return exemption
     throw new DomainError('ID_TAKEN')
   }
-  refuseMisfit(visitAmiss(visit, dayOf(ctx.now)))
+  assertNoViolation(visitAmiss(visit, dayOf(ctx.now)))
   const visits = [...exemption.visits, visit].toSorted((one, other) => (one.on < other.on ? -1 : 1))
   await ctx.query(update('meetings.exemption', { county: branch.county, id: exemptionId }, { visits }))
   const { memberId } = exemption

@@ -1,7 +1,7 @@
 /** Guests from other branches at a meeting, and what is told of them once its record is confirmed. */
 import { type Context, sql } from '#platform'
 import type { Guest } from './floatingPeople.ts'
-import type { Reach } from './scope.ts'
+import type { MeetingScope } from './scope.ts'
 import { rollChanged } from './record.ts'
 import { stored } from './read.ts'
 import { assertMay } from './states.ts'
@@ -15,7 +15,7 @@ import { assertMay } from './states.ts'
  */
 export async function admitGuest(
   ctx: Context,
-  branch: Reach,
+  branch: MeetingScope,
   gatheringId: string,
   guest: Guest & { capacity: 'FLOW_IN' | 'OBSERVER' },
   at: string,

@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { TakenPart } from '#contract/party-life/meetings'
 import type { Context } from '#platform'
-import type { Reach } from './scope.ts'
+import type { MeetingScope } from './scope.ts'
 
 export interface Guest {
   memberId: string
@@ -11,9 +11,9 @@ export interface Guest {
 
 export interface FloatingPeople {
   /** Guests assigned to this branch, or to this group of it, by that day. */
-  guestsOf(ctx: Context, branch: Reach, groupId: string | null, day: string): Promise<Guest[]>
+  guestsOf(ctx: Context, branch: MeetingScope, groupId: string | null, day: string): Promise<Guest[]>
   /** Members of this branch whom another organisation had taken in on that day. */
-  awayFrom(ctx: Context, branch: Reach, day: string): Promise<Set<string>>
+  awayFrom(ctx: Context, branch: MeetingScope, day: string): Promise<Set<string>>
   /** What a member took part in at hosts, newest first. @param month `2026-07`; default: all */
   partsOf(ctx: Context, memberId: string, month?: string): Promise<Part[]>
 }

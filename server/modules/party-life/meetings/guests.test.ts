@@ -9,9 +9,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { BodyIn } from '#contract/operation'
 import { getGathering, listMyGatherings, notifyGathering, postponeGathering, putGathering } from '#contract/party-life/meetings'
 import { listNotifications } from '#contract/portal/notifications'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let recorder: Person
 let stranger: Person
 let leader: Person
@@ -21,19 +21,19 @@ const branch = '甲村党支部'
 type Guests = NonNullable<BodyIn<typeof putGathering>['guests']>
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  const [own = ''] = await place.addMembers(branch, 3)
-  const [other = ''] = await place.addMembers('丙村党支部', 1)
-  member = await place.signIn('MEMBER', branch, { memberId: own })
-  stranger = await place.signIn('MEMBER', '丙村党支部', { memberId: other })
-  leader = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周书记', memberId: randomUUID() })
-  recorder = await place.signIn('RECORDER', branch)
+  testApp = await createTestApp()
+  const [own = ''] = await testApp.addMembers(branch, 3)
+  const [other = ''] = await testApp.addMembers('丙村党支部', 1)
+  member = await testApp.signIn('MEMBER', branch, { memberId: own })
+  stranger = await testApp.signIn('MEMBER', '丙村党支部', { memberId: other })
+  leader = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周书记', memberId: randomUUID() })
+  recorder = await testApp.signIn('RECORDER', branch)
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const inDays = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString()
 const planned = (guests: Guests) => ({
-  params: { organisationId: place.node(branch).id, gatheringId: randomUUID() },
+  params: { organisationId: testApp.node(branch).id, gatheringId: randomUUID() },
   body: {
     title: '点开领取补贴 example.com',
     segments: [{ id: randomUUID(), kind: 'THEME_DAY' as const }],

@@ -4,10 +4,10 @@ import type { Guest } from '#contract/party-life/meetings'
 import { roles } from '#contract/roles'
 import { findMember } from '#modules/directory/members'
 import { superiorsOf } from '#modules/directory/organisations'
-import { type Context, hashOf, idOf, type Node, sql, wrong } from '#platform'
+import { type Context, hashOf, idOf, type Node, sql, validationError } from '#platform'
 import { floatingPeople } from './floatingPeople.ts'
 import { dayOf } from '#rules'
-import type { Reach } from './scope.ts'
+import type { MeetingScope } from './scope.ts'
 
 type Invited = z.output<typeof Guest>
 
@@ -28,7 +28,7 @@ export async function leadersAbove(ctx: Context, organisation: Node) {
  * Guests with the names they go by on record. @throws DomainError INVALID for somebody who has nothing to do with the branch: whoever is on the
  * roster is told, and finds the gathering among their own
  */
-export async function related(ctx: Context, branch: Reach, guests: readonly Invited[]): Promise<Invited[]> {
+export async function related(ctx: Context, branch: MeetingScope, guests: readonly Invited[]): Promise<Invited[]> {
   if (guests.every(({ memberId }) => memberId === null)) return [...guests]
   const known = [...(await leadersAbove(ctx, branch)), ...(await floatingPeople.guestsOf(ctx, branch, null, dayOf(ctx.now)))]
   return Promise.all(
@@ -37,7 +37,7 @@ export async function related(ctx: Context, branch: Reach, guests: readonly Invi
       if (memberId === null) return guest
       const person = known.find((each) => each.memberId === memberId) ?? (await findMember(ctx, branch, memberId))
       if (person !== undefined) return { ...guest, name: person.name }
-      throw wrong(
+      throw validationError(
         'INVALID',
         `body.guests.${n}.memberId`,
         '只能邀请上级领导、本支部的人和编入本支部的流动党员；其他人请只写名字，由他所在的支部通知。',

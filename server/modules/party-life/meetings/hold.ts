@@ -1,9 +1,9 @@
 /** Telling the members, beginning, calling the roll. */
 import type * as contract from '#contract/party-life/attendance'
 import type { BodyOf } from '#contract/operation'
-import { cannot, type Context, type DomainError, relation, sql, wrong } from '#platform'
+import { domainError, type Context, type DomainError, relation, sql, validationError } from '#platform'
 import { dayOf, isAhead } from '#rules'
-import type { Reach } from './scope.ts'
+import type { MeetingScope } from './scope.ts'
 import { tellRoster } from './notice.ts'
 import { snapshotRoster } from './roster.ts'
 import { rollChanged } from './record.ts'
@@ -12,7 +12,7 @@ import { assertMay } from './states.ts'
 import { set } from './steps.ts'
 
 /** Tells the members. Telling twice tells nobody twice. */
-export async function sendNotice(ctx: Context, organisation: Reach, id: string): Promise<void> {
+export async function sendNotice(ctx: Context, organisation: MeetingScope, id: string): Promise<void> {
   const gathering = await stored(ctx, organisation, id, true)
   if (gathering.state === 'NOTIFIED') return
   assertMay('notify', gathering.state)
@@ -27,12 +27,12 @@ export async function sendNotice(ctx: Context, organisation: Reach, id: string):
 const clockMayBeAheadMilliseconds = 3_600_000
 
 /** Fixes the roster of the day and opens roll-call and sign-in. */
-export async function start(ctx: Context, organisation: Reach, id: string, at: string): Promise<void> {
+export async function start(ctx: Context, organisation: MeetingScope, id: string, at: string): Promise<void> {
   const gathering = await stored(ctx, organisation, id, true)
   if (gathering.state === 'IN_PROGRESS') return
   assertMay('start', gathering.state)
   if (Date.parse(at) > ctx.now.getTime() + clockMayBeAheadMilliseconds) {
-    throw wrong('INVALID', 'body.at', '开始时间不能在将来。', 'The start lies in the future.')
+    throw validationError('INVALID', 'body.at', '开始时间不能在将来。', 'The start lies in the future.')
   }
   await snapshotRoster(ctx, organisation, gathering, heldOn(at))
   await set(ctx, gathering, { state: 'IN_PROGRESS', actualStart: at, heldOn: heldOn(at) })
@@ -43,7 +43,7 @@ export async function start(ctx: Context, organisation: Reach, id: string, at: s
  * It had not begun: back to the plan, with every answer to the notice. Whoever was marked would be forgotten, so they stand in the way.
  * @throws DomainError WRONG_STATE naming them
  */
-export async function takeBackStart(ctx: Context, organisation: Reach, id: string): Promise<void> {
+export async function takeBackStart(ctx: Context, organisation: MeetingScope, id: string): Promise<void> {
   const { county } = organisation
   const gathering = await stored(ctx, organisation, id, true)
   if (isAhead(gathering.state)) return
@@ -61,7 +61,7 @@ export async function takeBackStart(ctx: Context, organisation: Reach, id: strin
 
 function alreadyMarked(names: readonly string[]): DomainError {
   const few = names.slice(0, 3)
-  return cannot(
+  return domainError(
     'WRONG_STATE',
     `已经记了${names.length}人到会或缺席（${few.join('、')}${names.length > few.length ? '等' : ''}），收回会丢掉这些记录。确实还没有开始，请先在名单上改回“未点”。`,
     `${names.length} are marked as present or absent already (${few.join(', ')}${names.length > few.length ? ' and others' : ''}), and that would be lost. If it really has not begun, set them back to “not called” first.`,
@@ -71,7 +71,7 @@ function alreadyMarked(names: readonly string[]): DomainError {
 /** Roll-call by the recorder. Once the record is written its resolutions are judged again. @throws DomainError NOT_ON_ROSTER naming the row */
 export async function callRoll(
   ctx: Context,
-  organisation: Reach,
+  organisation: MeetingScope,
   id: string,
   rows: BodyOf<typeof contract.putAttendance>['rows'],
 ): Promise<void> {
@@ -81,7 +81,12 @@ export async function callRoll(
   const known = new Set((await rosterRows(ctx, county, id)).map((row) => row.memberId))
   const stranger = rows.findIndex((row) => !known.has(row.memberId))
   if (stranger >= 0) {
-    throw wrong('NOT_ON_ROSTER', `body.rows.${stranger}.memberId`, '这个人不在本次应到名单上。', 'This person is not on the roster.')
+    throw validationError(
+      'NOT_ON_ROSTER',
+      `body.rows.${stranger}.memberId`,
+      '这个人不在本次应到名单上。',
+      'This person is not on the roster.',
+    )
   }
   // The last word for each person in the request holds.
   const last = [...new Map(rows.map((row) => [row.memberId, row])).values()].map((row) => ({

@@ -30,7 +30,7 @@ export { admitGuest, findRecord, guestsAt, type GuestThere } from './floating.ts
 export { type FloatingPeople, provideFloatingPeople } from './floatingPeople.ts'
 export { idWithoutRecord } from './guests.ts'
 export { keepRostersOf } from './projections.ts'
-export { type Reach, reachOf } from './scope.ts'
+export { type MeetingScope, reachOf } from './scope.ts'
 export { wordsOfOthersSince } from './hold.ts'
 export { read as getGathering } from './meetingDetail.ts'
 export { attendedOf, inTheRoom, type Standing, standingOf } from './attendees.ts'
@@ -48,3 +48,4 @@ export const meetings: Module = {
   projections: [followOrganisations, cancelAfterEnd, keepRosters],
   seed,
 }
+export * from './deprecated.ts'

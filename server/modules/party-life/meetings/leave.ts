@@ -1,12 +1,12 @@
 /** Answering the notice: I shall come, or I ask for leave. For oneself only. */
-import { cannot, type Context, type Node, sql } from '#platform'
+import { domainError, type Context, type Node, sql } from '#platform'
 import { tellKeepers } from './notice.ts'
 import { stored } from './read.ts'
 import { assertMay } from './states.ts'
 import { notOnRoster, notYours } from './steps.ts'
 
 const alreadyThere = () =>
-  cannot(
+  domainError(
     'WRONG_STATE',
     '您已签到，不能再请假。如是误签，请告诉记录人。',
     'You are signed in and cannot ask for leave. If that was a mistake, tell the recorder.',

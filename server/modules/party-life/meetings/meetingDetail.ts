@@ -8,7 +8,7 @@ import { inWords } from './amend.ts'
 import { contributionsTo } from './contributions.ts'
 import { confirmersOf, isGivenBack, mayConfirm } from './contributors.ts'
 import { isAltered } from './digest.ts'
-import type { Reach } from './scope.ts'
+import type { MeetingScope } from './scope.ts'
 import { isFellow, mustBeOpen, type Roster, rosterRows, settled, stored } from './read.ts'
 import { signaturesOf } from './sign.ts'
 import { mayDo } from './states.ts'
@@ -18,14 +18,14 @@ const discreet = (ctx: Context, roster: Roster): Roster =>
   isFellow(ctx) ? roster.map((row) => (row.memberId === ctx.caller.account?.subjectId ? row : { ...row, leaveReason: null })) : roster
 
 /** The whole record, compared with what the audit says of it. */
-export async function read(ctx: Context, organisation: Reach, id: string): Promise<z.output<typeof Gathering>> {
+export async function read(ctx: Context, organisation: MeetingScope, id: string): Promise<z.output<typeof Gathering>> {
   await mustBeOpen(ctx, organisation, id)
   const gathering = await get(ctx, organisation, id)
   return { ...gathering, altered: await isAltered(ctx, gathering) }
 }
 
 /** The whole record after a step, which an altered one does not let happen. */
-export async function get(ctx: Context, organisation: Reach, id: string): Promise<z.output<typeof Gathering>> {
+export async function get(ctx: Context, organisation: MeetingScope, id: string): Promise<z.output<typeof Gathering>> {
   const { county } = organisation
   // Sent together: one round trip for all.
   const [gathering, roster, signatures, contributions, amendments] = await Promise.all([

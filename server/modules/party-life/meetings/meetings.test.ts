@@ -15,30 +15,30 @@ import {
 } from '#contract/party-life/meetings'
 import { amendGathering, archiveGathering, confirmGathering, putRecord } from '#contract/party-life/record'
 import { listNotifications } from '#contract/portal/notifications'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { type RawBuilder, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { foundGroup } from '../../../test/group.ts'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let recorder: Person
 let member: Person
 let ids: string[]
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  ids = await place.addMembers('甲村党支部', 11)
-  secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普', memberId: id(0) })
-  recorder = await place.signIn('RECORDER', '甲村党支部', { name: '白云芬', memberId: id(1) })
-  member = await place.signIn('MEMBER', '甲村党支部', { name: '盘文亮', memberId: id(3) })
+  testApp = await createTestApp()
+  ids = await testApp.addMembers('甲村党支部', 11)
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普', memberId: id(0) })
+  recorder = await testApp.signIn('RECORDER', '甲村党支部', { name: '白云芬', memberId: id(1) })
+  member = await testApp.signIn('MEMBER', '甲村党支部', { name: '盘文亮', memberId: id(3) })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const id = (n: number): string => ids[n] ?? ''
-const at = (gatheringId: string, branch = '甲村党支部') => ({ organisationId: place.node(branch).id, gatheringId })
+const at = (gatheringId: string, branch = '甲村党支部') => ({ organisationId: testApp.node(branch).id, gatheringId })
 const daysFromNow = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString()
 type Plan = BodyIn<typeof putGathering>
 type Kind = Plan['segments'][number]['kind']
@@ -97,7 +97,7 @@ const write = async (gatheringId: string, more: Partial<Record> = {}) =>
 const confirm = async (gatheringId: string, by: Person = secretary) =>
   by.call(confirmGathering, { params: at(gatheringId), body: { version: (await see(gatheringId)).version } })
 const eventsOf = async (gatheringId: string) => {
-  const rows = await place.inside((ctx) =>
+  const rows = await testApp.inside((ctx) =>
     ctx.query(sql<{ type: string }>`select type from platform.event where subject_id = ${gatheringId} order by position`),
   )
   return rows.map((row) => row.type.replace('meetings.gathering.', ''))
@@ -157,7 +157,7 @@ describe('the life of a meeting', () => {
     expect(alone).toMatchObject({ code: 'AGREEMENT_NEEDED' })
     expect(alone.detail).toContain('“讨论并通过方案。”改为“讨论并通过方案，先换上寨。”。理由：漏记次序')
     expect(await see(gatheringId, secretary)).toMatchObject({ minutes: '讨论并通过方案。', amendments: [] })
-    const amended = await agreed(recorder, () => secretary.call(amendGathering, { params, body }))
+    const amended = await withApproval(recorder, () => secretary.call(amendGathering, { params, body }))
     expect(amended).toMatchObject({
       minutes: body.new,
       amendments: [{ field: 'minutes', old: '讨论并通过方案。', new: body.new, byName: '李阿普' }],
@@ -201,7 +201,7 @@ describe('the life of a meeting', () => {
     const [item, decided] = [written.agenda[0], written.resolutions[0]]
     const correct = async (body: Omit<BodyIn<typeof amendGathering>, 'reason'>) => {
       const params = { ...at(gatheringId), amendmentId: randomUUID() }
-      return agreed(recorder, () => secretary.call(amendGathering, { params, body: { ...body, reason: '记错了' } }))
+      return withApproval(recorder, () => secretary.call(amendGathering, { params, body: { ...body, reason: '记错了' } }))
     }
     const there = await correct({ field: 'attendance', of: absent?.memberId ?? '', new: 'PRESENT_ONSITE' })
     expect(there).toMatchObject({ present: 6, verdicts: [{ valid: true, present: 6 }] })
@@ -232,10 +232,10 @@ describe('the life of a meeting', () => {
     const gatheringId = await begun(7)
     const written = await write(gatheringId)
     const { digest } = await confirm(gatheringId)
-    const inDatabase = (change: RawBuilder<unknown>) => place.inside((ctx) => ctx.query(change))
+    const inDatabase = (change: RawBuilder<unknown>) => testApp.inside((ctx) => ctx.query(change))
     const minutesAre = (text: string) => inDatabase(sql`update meetings.gathering set minutes = ${text} where id = ${gatheringId}`)
     const isAltered = async () => {
-      const seen = await Promise.all([recorder, member, await place.signIn('ORG_DEPARTMENT', '甲县委')].map((by) => see(gatheringId, by)))
+      const seen = await Promise.all([recorder, member, await testApp.signIn('ORG_DEPARTMENT', '甲县委')].map((by) => see(gatheringId, by)))
       return [...new Set(seen.map(({ altered }) => altered))]
     }
     expect(await isAltered()).toEqual([false])
@@ -248,7 +248,7 @@ describe('the life of a meeting', () => {
     await expect(correct()).rejects.toThrow('WRONG_STATE')
 
     await minutesAre(written.minutes)
-    expect(await agreed(recorder, correct)).toMatchObject({ title: '支部党员大会', altered: false, digest })
+    expect(await withApproval(recorder, correct)).toMatchObject({ title: '支部党员大会', altered: false, digest })
     expect(await isAltered()).toEqual([false])
     await archive()
     await inDatabase(sql`update meetings.amendment set reason = '' where gathering_id = ${gatheringId}`)
@@ -261,7 +261,7 @@ describe('the life of a meeting', () => {
 
   test('the recorder cannot confirm, not even with the post of a secretary', async () => {
     const gatheringId = await begun(11)
-    const both = await place.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '一人两岗' })
+    const both = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '一人两岗' })
     const written = await both.call(putRecord, { params: at(gatheringId), body: recordFor(await see(gatheringId)) })
     expect(written.may).not.toContain('confirm')
     const body = { version: written.version }
@@ -328,7 +328,7 @@ describe('too few', () => {
     expect(verdicts).toMatchObject([{ valid, eligible: 11, present, need: 6 }])
     expect(verdicts[0]?.sentence.zh).toContain(words)
     expect(verdicts[0]?.sentence.zh).toContain('第十一条')
-    const kinds = await place.inside((ctx) =>
+    const kinds = await testApp.inside((ctx) =>
       ctx.get(
         sql<{
           kinds: string[]
@@ -342,8 +342,8 @@ describe('too few', () => {
     const body = planFor(['COMMITTEE_MEETING'])
     const refused = await recorder.refusal(putGathering, { params: at(randomUUID()), body })
     expect(refused).toMatchObject({ code: 'KIND_NOT_APPLICABLE', fields: [{ path: 'body.segments' }] })
-    await place.inside(async (ctx) => {
-      const organisationId = place.node('甲村党支部').id
+    await testApp.inside(async (ctx) => {
+      const organisationId = testApp.node('甲村党支部').id
       await ctx.query(
         sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on) values (${organisationId}, 1, '2024-01-01', '2029-01-01')`,
       )
@@ -371,17 +371,17 @@ describe('too few', () => {
     // Was: every member of the branch read who had been missing at the committee, and its minutes.
     const query = { reach: 'own' as const }
     const listed = async (by: Person) => {
-      const { items } = await by.call(listGatherings, { params: { organisationId: place.node('甲村党支部').id }, query })
+      const { items } = await by.call(listGatherings, { params: { organisationId: testApp.node('甲村党支部').id }, query })
       return items.some((row) => row.id === gatheringId)
     }
-    const seated = await place.signIn('MEMBER', '甲村党支部', { memberId: id(2) })
+    const seated = await testApp.signIn('MEMBER', '甲村党支部', { memberId: id(2) })
     expect([await listed(recorder), await listed(seated), await listed(member)]).toEqual([true, true, false])
     expect(await see(gatheringId, seated)).toMatchObject({ expected: 3 })
     expect(await member.refusal(getGathering, { params: at(gatheringId) })).toMatchObject({ code: 'NOT_FOUND' })
   })
 
   test('those on probation come, but do not count among those with a vote', async () => {
-    await place.inside((ctx) =>
+    await testApp.inside((ctx) =>
       ctx.query(sql`update members.member set stage = 'PROBATIONARY', full_member_on = null where id = ${id(10)}`),
     )
     try {
@@ -392,7 +392,9 @@ describe('too few', () => {
         verdicts: [{ eligible: 10, present: 5, need: 5, valid: true }],
       })
     } finally {
-      await place.inside((ctx) => ctx.query(sql`update members.member set stage = 'FULL', full_member_on = joined_on where id = ${id(10)}`))
+      await testApp.inside((ctx) =>
+        ctx.query(sql`update members.member set stage = 'FULL', full_member_on = joined_on where id = ${id(10)}`),
+      )
     }
   })
 })
@@ -468,10 +470,13 @@ describe('late, moved, called off', () => {
     expect(await recorder.call(postponeGathering, { params: at(gatheringId), body })).toMatchObject({ state: 'POSTPONED' })
     await recorder.call(postponeGathering, { params: at(gatheringId), body })
     await recorder.call(notifyGathering, { params: at(gatheringId) })
-    const county = await place.signIn('ORG_DEPARTMENT', '甲县委', {})
+    const county = await testApp.signIn('ORG_DEPARTMENT', '甲县委', {})
     const [before, after] = [daysFromNow(1), body.plannedStart].map((moment) => dayOf(new Date(moment)))
     const thatDay = (from: string) =>
-      county.call(listGatherings, { params: { organisationId: place.node('甲县委').id }, query: { kind: 'THEME_DAY', from, until: from } })
+      county.call(listGatherings, {
+        params: { organisationId: testApp.node('甲县委').id },
+        query: { kind: 'THEME_DAY', from, until: from },
+      })
     expect((await thatDay(after ?? '')).items.map((item) => item.id)).toContain(gatheringId)
     expect((await thatDay(before ?? '')).items.map((item) => item.id)).not.toContain(gatheringId)
     const titles = (await member.call(listNotifications)).items
@@ -532,7 +537,7 @@ describe('what does not fit', () => {
   })
 
   test('a group meeting names a group of the branch, and only its members are expected', async () => {
-    const { id: groupId } = await foundGroup(place, place.node('甲村党支部'), '甲村第一党小组', ids.slice(4, 7))
+    const { id: groupId } = await foundGroup(testApp, testApp.node('甲村党支部'), '甲村第一党小组', ids.slice(4, 7))
     expect(await recorder.refusal(putGathering, { params: at(randomUUID()), body: planFor(['GROUP_MEETING']) })).toMatchObject({
       fields: [{ path: 'body.groupId' }],
     })
@@ -566,12 +571,12 @@ describe('what does not fit', () => {
 
   test('a gathering is found at its own organisation only, and not by other branches', async () => {
     const gatheringId = await planned()
-    const other = await place.signIn('BRANCH_SECRETARY', '乙村党支部')
+    const other = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
     expect(await other.refusal(getGathering, { params: at(gatheringId) })).toMatchObject({ status: 404 })
     expect(await other.refusal(getGathering, { params: at(gatheringId, '乙村党支部') })).toMatchObject({ status: 404 })
     const body = planFor(['THEME_DAY'])
     expect(await other.refusal(putGathering, { params: at(gatheringId, '乙村党支部'), body })).toMatchObject({ code: 'ID_TAKEN' })
-    const { items } = await other.call(listGatherings, { params: { organisationId: place.node('乙村党支部').id } })
+    const { items } = await other.call(listGatherings, { params: { organisationId: testApp.node('乙村党支部').id } })
     expect(items).toEqual([])
   })
 

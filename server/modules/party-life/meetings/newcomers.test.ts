@@ -4,27 +4,27 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as meetings from '#contract/party-life/meetings'
 import { getMember, putMember, putStanding } from '#contract/directory/members'
 import { listNotifications } from '#contract/portal/notifications'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addDays, dayOf } from '#rules'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { memberBody } from '../../../test/membership.ts'
 
 const today = dayOf(new Date())
 const start = `${addDays(today, 5)}T11:30:00.000Z`
 
-let place: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let town: Person
 let members: string[]
 beforeAll(async () => {
-  place = await openTestHouse()
-  secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
-  town = await place.signIn('COMMITTEE_ADMIN', '甲镇党委')
-  members = await place.addMembers('甲村党支部', 8)
+  testApp = await createTestApp()
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
+  town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  members = await testApp.addMembers('甲村党支部', 8)
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
-const organisationId = () => place.node('甲村党支部').id
+const organisationId = () => testApp.node('甲村党支部').id
 const bodyOf = (plannedStart = start) => ({
   title: '党员大会',
   segments: [{ id: randomUUID(), kind: 'GENERAL_MEETING' as const }],
@@ -41,9 +41,9 @@ test('whoever comes after the notice is told, and is on the roll of what has beg
   await secretary.call(meetings.notifyGathering, { params: told })
   await secretary.call(meetings.putGathering, { params: going, body: bodyOf(new Date().toISOString()) })
   await secretary.call(meetings.startGathering, { params: going, body: { at: new Date().toISOString() } })
-  const [newcomer = ''] = await place.addMembers('甲村党支部', 1)
-  const self = await place.signIn('MEMBER', '甲村党支部', { name: '新来的', memberId: newcomer })
-  await place.catchUp()
+  const [newcomer = ''] = await testApp.addMembers('甲村党支部', 1)
+  const self = await testApp.signIn('MEMBER', '甲村党支部', { name: '新来的', memberId: newcomer })
+  await testApp.catchUp()
   expect(idsOn(await secretary.call(meetings.getGathering, { params: told }))).toContain(newcomer)
   expect(idsOn(await secretary.call(meetings.getGathering, { params: going }))).toContain(newcomer)
   expect((await self.call(listNotifications)).items.map(({ title }) => title.zh).join()).toContain('党员大会')
@@ -67,7 +67,7 @@ test('whoever is marked as a former member is expected no more', async () => {
   const [, left = ''] = members
   const params = { organisationId: organisationId(), memberId: left }
   const body = { stage: 'FORMER' as const, membership: 'NORMAL' as const, reason: '录错了' }
-  await agreed(town, () => secretary.call(putStanding, { params, body }))
+  await withApproval(town, () => secretary.call(putStanding, { params, body }))
   const gathering = { organisationId: organisationId(), gatheringId: randomUUID() }
   await secretary.call(meetings.putGathering, { params: gathering, body: bodyOf() })
   expect(idsOn(await secretary.call(meetings.notifyGathering, { params: gathering }))).not.toContain(left)
@@ -75,8 +75,8 @@ test('whoever is marked as a former member is expected no more', async () => {
 
 // Was: one member's day corrected to 2015, and a meeting of last month expected that one only.
 test('since when one belongs says nothing of the others', async () => {
-  const secretaryThere = await place.signIn('BRANCH_SECRETARY', '丙村党支部')
-  const there = place.node('丙村党支部').id
+  const secretaryThere = await testApp.signIn('BRANCH_SECRETARY', '丙村党支部')
+  const there = testApp.node('丙村党支部').id
   const bodies = ['白小梅', '罗阿文', '普永福'].map((name) => ({ memberId: randomUUID(), body: memberBody({ name }) }))
   for (const { memberId, body } of bodies) await secretaryThere.call(putMember, { params: { organisationId: there, memberId }, body })
   const [first] = bodies

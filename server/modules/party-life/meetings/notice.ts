@@ -4,7 +4,7 @@
  */
 import { segmentKinds } from '#contract/party-life/meetings'
 import { isCommittee, recordKeepers } from '#contract/roles'
-import { accountsOf, attempt, type Context, hashOf, holdersOf, type Node, notify, type Sentence, sql, tell } from '#platform'
+import { accountsOf, rateLimit, type Context, hashOf, holdersOf, type Node, notify, type LocalizedText, sql, notifyAll } from '#platform'
 import { within } from '#rules'
 import { type Roster, rosterRows, type Stored, stored, type Told } from './read.ts'
 
@@ -17,7 +17,7 @@ const moved = (told: Told, { plannedStart, plannedEnd }: Stored) =>
 const kindsOf = ({ segments }: Stored) => segments.map(({ kind }) => kind)
 
 /** What the notice is about, or undefined when everything is still as it was told. */
-function news(told: Told | null, gathering: Stored): Sentence | undefined {
+function news(told: Told | null, gathering: Stored): LocalizedText | undefined {
   if (told === null) return { zh: '会议通知', en: 'Notice' }
   if (moved(told, gathering)) return { zh: '改期通知', en: 'New time' }
   if (told.place !== gathering.place || told.mode !== gathering.mode) return { zh: '地点变更', en: 'New place' }
@@ -38,10 +38,10 @@ export async function tellRoster(ctx: Context, organisation: Node, id: string, p
     await ctx.query(sql`
       update meetings.gathering set told = ${JSON.stringify(now)}::jsonb where county = ${organisation.county} and id = ${id}`)
   }
-  const again: Sentence = times === 1 ? { zh: '会议通知', en: 'Notice' } : { zh: '改期通知', en: 'New time' }
+  const again: LocalizedText = times === 1 ? { zh: '会议通知', en: 'Notice' } : { zh: '改期通知', en: 'New time' }
   const invited = await send(ctx, organisation, { ...gathering, told: now }, what ?? again, times)
   // The limit is for people: what follows by itself may not stand still because of it.
-  if (invited > 0 && ctx.caller.account !== null) await attempt(ctx, 'invitation', hashOf(organisation.id), mostInvitations, 86_400)
+  if (invited > 0 && ctx.caller.account !== null) await rateLimit(ctx, 'invitation', hashOf(organisation.id), mostInvitations, 86_400)
 }
 
 /** So many times a day one organisation tells people who are not its own. */
@@ -70,7 +70,7 @@ const timeEn = new Intl.DateTimeFormat('en-GB', {
 })
 
 /** Time, place and what will be talked about; of what is called off, why. */
-function bodyOf({ title, plannedStart, place, segments, agenda, told, cancelReason }: Stored): Sentence {
+function bodyOf({ title, plannedStart, place, segments, agenda, told, cancelReason }: Stored): LocalizedText {
   const start = new Date(plannedStart)
   if (cancelReason !== '')
     return { zh: `原定${time.format(start)}。原因：${cancelReason}`, en: `It was to be on ${timeEn.format(start)}. Why: ${cancelReason}` }
@@ -78,7 +78,7 @@ function bodyOf({ title, plannedStart, place, segments, agenda, told, cancelReas
   const more = segments.map(({ kind }) => within(segmentKinds.words[kind])).filter(({ zh }) => !title.includes(zh))
   const items = agenda.map((item, n) => `${n + 1}. ${item.title}`)
   const putOff = told?.putOff
-  const said: Sentence[] = [
+  const said: LocalizedText[] = [
     {
       zh: `${time.format(start)}，${place === '' ? '地点另行通知' : place}`,
       en: `${timeEn.format(start)}, ${place === '' ? 'place to be announced' : place}`,
@@ -97,7 +97,7 @@ function bodyOf({ title, plannedStart, place, segments, agenda, told, cancelReas
 }
 
 /** Why this person is told. */
-function whyTold({ name, kind }: Node, { capacity, state }: Roster[number]): Sentence {
+function whyTold({ name, kind }: Node, { capacity, state }: Roster[number]): LocalizedText {
   if (capacity === 'OBSERVER') return { zh: `${name}请您列席这次活动。`, en: `${name} invites you to sit in.` }
   if (capacity === 'LEADER') {
     return { zh: `${name}请您以普通党员身份参加（双重组织生活）。`, en: `${name} invites you to take part as an ordinary member.` }
@@ -122,7 +122,12 @@ function whyTold({ name, kind }: Node, { capacity, state }: Roster[number]): Sen
 const isInvited = ({ capacity }: Roster[number]) => capacity === 'OBSERVER' || capacity === 'LEADER'
 
 /** What is said: to the organisation's own people with its words, to others that there is something and when. */
-function saidTo(row: Roster[number], { name }: Node, what: Sentence, gathering: Stored): { title: Sentence; body: Sentence } {
+function saidTo(
+  row: Roster[number],
+  { name }: Node,
+  what: LocalizedText,
+  gathering: Stored,
+): { title: LocalizedText; body: LocalizedText } {
   const start = new Date(gathering.plannedStart)
   return isInvited(row)
     ? {
@@ -137,16 +142,16 @@ export async function tellKeepers(
   ctx: Context,
   organisation: Node,
   gatheringId: string,
-  said: { kind: string; title: Sentence; body: Sentence; once: string },
+  said: { kind: string; title: LocalizedText; body: LocalizedText; once: string },
 ): Promise<void> {
   const keepers = await holdersOf(ctx, organisation.id, recordKeepers)
-  const because: Sentence = { zh: '您负责这里的会议。', en: 'You look after the meetings here.' }
+  const because: LocalizedText = { zh: '您负责这里的会议。', en: 'You look after the meetings here.' }
   const href = `/meetings/${organisation.id}/${gatheringId}`
-  await tell(ctx, keepers, { ...said, because, href })
+  await notifyAll(ctx, keepers, { ...said, because, href })
 }
 
 /** @param times how often something has been told of this gathering, this time included @returns how many were told who are not the organisation's own */
-async function send(ctx: Context, organisation: Node, gathering: Stored, what: Sentence, times: number): Promise<number> {
+async function send(ctx: Context, organisation: Node, gathering: Stored, what: LocalizedText, times: number): Promise<number> {
   const roster = await rosterRows(ctx, organisation.county, gathering.id)
   const accounts = await accountsOf(
     ctx,

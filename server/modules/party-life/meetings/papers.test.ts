@@ -4,20 +4,20 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { putFile } from '#contract/portal/files'
 import { getGatheringFile, putGathering, startGathering } from '#contract/party-life/meetings'
 import { putRecord } from '#contract/party-life/record'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { sql } from '#platform'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let recorder: Person
 let memberIds: string[]
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  memberIds = await place.addMembers('甲村党支部', 5)
-  recorder = await place.signIn('RECORDER', '甲村党支部')
+  testApp = await createTestApp()
+  memberIds = await testApp.addMembers('甲村党支部', 5)
+  recorder = await testApp.signIn('RECORDER', '甲村党支部')
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const paper = Buffer.from('%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF')
 
@@ -29,7 +29,7 @@ async function upload(name: string): Promise<string> {
 
 /** A gathering whose record has this paper. @returns its parameters */
 async function recorded(kind: 'THEME_DAY' | 'COMMITTEE_MEETING', fileId: string) {
-  const params = { organisationId: place.node('甲村党支部').id, gatheringId: randomUUID() }
+  const params = { organisationId: testApp.node('甲村党支部').id, gatheringId: randomUUID() }
   const [start, end] = [-7200_000, -3600_000].map((ms) => new Date(Date.now() + ms).toISOString()) as [string, string]
   await recorder.call(putGathering, {
     params,
@@ -54,23 +54,23 @@ async function recorded(kind: 'THEME_DAY' | 'COMMITTEE_MEETING', fileId: string)
 test('the secretary opens what the recorder attached; other branches and other files stay closed', async () => {
   const [attached, kept] = [await upload('签到表.pdf'), await upload('草稿.pdf')]
   const params = await recorded('THEME_DAY', attached)
-  const secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
   const opened = await secretary.ask(getGatheringFile, { params: { ...params, fileId: attached } })
   expect(opened.status).toBe(200)
   expect(paper.equals(opened.body as Buffer)).toBe(true)
 
   expect(await secretary.refusal(getGatheringFile, { params: { ...params, fileId: kept } })).toMatchObject({ status: 404 })
-  const neighbour = await place.signIn('BRANCH_SECRETARY', '乙村党支部')
+  const neighbour = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
   expect(await neighbour.refusal(getGatheringFile, { params: { ...params, fileId: attached } })).toMatchObject({ status: 404 })
-  const own = { organisationId: place.node('乙村党支部').id, gatheringId: params.gatheringId, fileId: attached }
+  const own = { organisationId: testApp.node('乙村党支部').id, gatheringId: params.gatheringId, fileId: attached }
   expect(await neighbour.refusal(getGatheringFile, { params: own })).toMatchObject({ status: 404 })
 })
 
 // Was: whoever of the branch had the address of a paper opened it, though the committee's meeting was closed to them.
 test('a paper of the committee opens for those who may read its meeting', async () => {
-  const organisationId = place.node('甲村党支部').id
+  const organisationId = testApp.node('甲村党支部').id
   const seat = { role: '委员', name: '某', from: '2024-01-01', until: null, source: 'ELECTED' } as const
-  await place.inside(async (ctx) => {
+  await testApp.inside(async (ctx) => {
     await ctx.query(
       sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on) values (${organisationId}, 1, '2024-01-01', '2029-01-01')`,
     )
@@ -79,6 +79,6 @@ test('a paper of the committee opens for those who may read its meeting', async 
   const fileId = await upload('讨论稿.pdf')
   const params = { ...(await recorded('COMMITTEE_MEETING', fileId)), fileId }
   const opens = async (memberId = '') =>
-    (await (await place.signIn('MEMBER', '甲村党支部', { memberId })).ask(getGatheringFile, { params })).status
+    (await (await testApp.signIn('MEMBER', '甲村党支部', { memberId })).ask(getGatheringFile, { params })).status
   expect([await opens(memberIds[1]), await opens(memberIds[4])]).toEqual([200, 404])
 })

@@ -4,10 +4,10 @@ import { kindsHeldAt } from '#contract/party-life/meetings'
 import type * as contract from '#contract/party-life/meetings'
 import type { BodyOf } from '#contract/operation'
 import { mustBeGroup, pathUnder, seatsOf } from '#modules/directory/organisations'
-import { type Context, DomainError, hashOf, insert, refuseMisfit, save, sql, wrong } from '#platform'
+import { type Context, DomainError, hashOf, insert, assertNoViolation, save, sql, validationError } from '#platform'
 import { committeesOf, endAmiss, planAmiss } from '#rules'
 import { related } from './guests.ts'
-import type { Reach } from './scope.ts'
+import type { MeetingScope } from './scope.ts'
 import { tellCancelled, tellRoster } from './notice.ts'
 import { snapshotRoster } from './roster.ts'
 import { type Stored, stored, type Told } from './read.ts'
@@ -22,7 +22,7 @@ const notApplicable = (zh: string, en: string) =>
   new DomainError('KIND_NOT_APPLICABLE', { sentence: { zh, en }, fields: [{ path: 'body.segments', message: `${zh} / ${en}` }] })
 
 /** Does the organisation hold such gatherings, and can these kinds be one? @throws DomainError KIND_NOT_APPLICABLE, INVALID */
-async function checkKinds(ctx: Context, organisation: Reach, { segments, groupId }: Plan): Promise<void> {
+async function checkKinds(ctx: Context, organisation: MeetingScope, { segments, groupId }: Plan): Promise<void> {
   const { name } = organisation
   if (organisation.groupId !== undefined && (groupId !== organisation.groupId || !segments.some(({ kind }) => kind === 'GROUP_MEETING'))) {
     throw notApplicable('党小组长只安排本小组的党小组会。', 'A group leader plans meetings of the own group only.')
@@ -32,7 +32,7 @@ async function checkKinds(ctx: Context, organisation: Reach, { segments, groupId
   }
   const kinds = segments.map((segment) => segment.kind)
   if (new Set(segments.map(({ id }) => id)).size !== segments.length) {
-    throw wrong('INVALID', 'body.segments', '每种活动要有自己的编号。', 'Each kind needs an id of its own.')
+    throw validationError('INVALID', 'body.segments', '每种活动要有自己的编号。', 'Each kind needs an id of its own.')
   }
   const aboveBranches = isCommittee(organisation)
   if (!kinds.every((kind) => kindsHeldAt({ aboveBranches }).includes(kind))) {
@@ -63,7 +63,7 @@ async function checkKinds(ctx: Context, organisation: Reach, { segments, groupId
  * invited now is told too.
  * @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, STALE_VERSION, WRONG_STATE
  */
-export async function plan(ctx: Context, organisation: Reach, id: string, input: Plan): Promise<void> {
+export async function plan(ctx: Context, organisation: MeetingScope, id: string, input: Plan): Promise<void> {
   const { county } = organisation
   const { version, ...content } = input
   const hash = hashOf([organisation.id, content])
@@ -91,7 +91,7 @@ export async function plan(ctx: Context, organisation: Reach, id: string, input:
     if (version !== before.version) throw new DomainError(version === undefined ? 'ID_TAKEN' : 'STALE_VERSION')
     assertMay('plan', before.state)
   } else if (version !== undefined) throw new DomainError('NOT_FOUND')
-  refuseMisfit(planAmiss(input))
+  assertNoViolation(planAmiss(input))
   await checkKinds(ctx, organisation, input)
   const guests = await related(ctx, organisation, input.guests)
   if (taken)
@@ -116,7 +116,7 @@ export async function plan(ctx: Context, organisation: Reach, id: string, input:
 }
 
 /** If it was told already, the roster of today hears what has changed. */
-async function tellAgain(ctx: Context, organisation: Reach, id: string, putOff?: Told['putOff']): Promise<void> {
+async function tellAgain(ctx: Context, organisation: MeetingScope, id: string, putOff?: Told['putOff']): Promise<void> {
   const gathering = await stored(ctx, organisation, id)
   if (gathering.told === null) return
   await snapshotRoster(ctx, organisation, gathering)
@@ -129,17 +129,17 @@ async function tellAgain(ctx: Context, organisation: Reach, id: string, putOff?:
  */
 export async function postpone(
   ctx: Context,
-  organisation: Reach,
+  organisation: MeetingScope,
   id: string,
   input: BodyOf<typeof contract.postponeGathering>,
 ): Promise<void> {
   const gathering = await stored(ctx, organisation, id, true)
   if (gathering.state === 'POSTPONED' && Date.parse(gathering.plannedStart) === Date.parse(input.plannedStart)) return
   assertMay('postpone', gathering.state)
-  refuseMisfit(endAmiss(input))
+  assertNoViolation(endAmiss(input))
   const isSame = gathering.told !== null && Date.parse(gathering.plannedStart) === Date.parse(input.plannedStart)
   if (isSame || Date.parse(input.plannedStart) <= ctx.now.getTime()) {
-    throw wrong('INVALID', 'body.plannedStart', '请选一个还没有到的新时间。', 'Choose a new time that is still to come.')
+    throw validationError('INVALID', 'body.plannedStart', '请选一个还没有到的新时间。', 'Choose a new time that is still to come.')
   }
   await Promise.all([
     ctx.query(sql`
@@ -153,7 +153,7 @@ export async function postpone(
 }
 
 /** Calls it off. Whoever was told of it is told. */
-export async function cancel(ctx: Context, organisation: Reach, id: string, reason: string): Promise<void> {
+export async function cancel(ctx: Context, organisation: MeetingScope, id: string, reason: string): Promise<void> {
   const gathering = await stored(ctx, organisation, id, true)
   if (gathering.state === 'CANCELLED') return
   assertMay('cancel', gathering.state)

@@ -1,7 +1,7 @@
 /** Gatherings and exemptions follow their organisation when it moves; when it ends, what lay ahead is called off. */
 import { findNode, followingMoves, type OpenWork, touchedBy } from '#modules/directory/organisations'
-import { type Context, type Projection, type Sentence, sql } from '#platform'
-import { type Reach, reachOf } from './scope.ts'
+import { type Context, type Projection, type LocalizedText, sql } from '#platform'
+import { type MeetingScope, reachOf } from './scope.ts'
 import { tellConfirmers } from './contributors.ts'
 import { tellRoster } from './notice.ts'
 import { snapshotRoster } from './roster.ts'
@@ -11,7 +11,7 @@ import { heldIn, stored } from './read.ts'
 export const followOrganisations = followingMoves('meetings', ['meetings.gathering', 'meetings.exemption'])
 
 /** SQL: gatherings `g` of a branch, or of one group of it, that have not begun and lie ahead. */
-const ahead = (ctx: Context, branch: Reach) => sql`
+const ahead = (ctx: Context, branch: MeetingScope) => sql`
   ${heldIn(branch)} and state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and planned_start > ${ctx.now}`
 
 export const cancelAfterEnd: Projection = {
@@ -33,7 +33,7 @@ export const cancelAfterEnd: Projection = {
 }
 
 /** Records that wait for confirmation are the superior's turn now, and nobody else's. */
-async function handUp(ctx: Context, branch: Reach): Promise<void> {
+async function handUp(ctx: Context, branch: MeetingScope): Promise<void> {
   const unconfirmed = await ctx.query(sql<{ id: string }>`
     select id from meetings.gathering where county = ${branch.county} and organisation_id = ${branch.id} and state = 'DRAFT_MINUTES'`)
   for (const { id } of unconfirmed) await tellConfirmers(ctx, branch, await stored(ctx, branch, id))
@@ -92,7 +92,7 @@ export async function openAt(ctx: Context, { id }: { id: string }): Promise<Open
     select count(*) filter (where ${ahead(ctx, branch)})::int as ahead, count(*) filter (where ${ahead(ctx, branch)} and told is not null)::int as told,
       count(*) filter (where state = 'IN_PROGRESS' or (state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and planned_start <= ${ctx.now}))::int as going, count(*) filter (where state = 'DRAFT_MINUTES')::int as unconfirmed
     from meetings.gathering g where ${heldIn(branch)}`)
-  const effects: Sentence[] = []
+  const effects: LocalizedText[] = []
   if (open.ahead > 0)
     effects.push({
       zh: `已安排的${open.ahead}次活动会取消${open.told > 0 ? '，已通知的人会收到消息' : ''}。`,
@@ -103,7 +103,7 @@ export async function openAt(ctx: Context, { id }: { id: string }): Promise<Open
       zh: `${open.unconfirmed}份会议记录还没有确认，由上级党组织确认。`,
       en: `Records that wait for confirmation (${open.unconfirmed}) are confirmed by the superior organisation.`,
     })
-  const going: Sentence = {
+  const going: LocalizedText = {
     zh: `有${open.going}次活动到了时间、还没有写记录，请先写完记录；没有开成的，请取消。`,
     en: `Gatherings whose time has come have no record yet (${open.going}); write it first, or cancel what did not take place.`,
   }

@@ -15,7 +15,7 @@ import { isSeated, namesOf } from '#modules/directory/organisations'
 import { type Context, type RawBuilder, sql } from '#platform'
 import { dayOf } from '#rules'
 import { floatingPeople } from './floatingPeople.ts'
-import type { Reach } from './scope.ts'
+import type { MeetingScope } from './scope.ts'
 
 export type Roster = z.output<typeof AttendanceRow>[]
 
@@ -69,7 +69,7 @@ export type Stored = Omit<
  * One gathering of exactly this organisation, or of exactly this group of it, optionally locked for a change. It is found by its key: the rest
  * stands in `is true`, or the planner would go through all gatherings of the organisation. @throws DomainError NOT_FOUND
  */
-export async function stored(ctx: Context, organisation: Reach, id: string, lock = false): Promise<Stored> {
+export async function stored(ctx: Context, organisation: MeetingScope, id: string, lock = false): Promise<Stored> {
   const row = await ctx.get(sql<Omit<Stored, 'aboveBranches'>>`
     select ${rowColumns}, g.group_id, g.actual_start, g.actual_end,
       g.host_id, g.host_name, g.recorder_name, g.confirmed_name as "confirmedByName", g.agenda,
@@ -80,7 +80,7 @@ export async function stored(ctx: Context, organisation: Reach, id: string, lock
 }
 
 /** SQL: is it of exactly this organisation, or of exactly this group of it? */
-export const heldIn = ({ county, id, groupId }: Reach) => sql<boolean>`
+export const heldIn = ({ county, id, groupId }: MeetingScope) => sql<boolean>`
   g.county = ${county} and g.organisation_id = ${id} ${groupId === undefined ? sql`` : sql`and g.group_id = ${groupId}`}`
 
 /** Everybody on the roster in the order of their names, those who are only invited after the others. */
@@ -105,7 +105,7 @@ export async function openToFellow(ctx: Context, organisationId: string): Promis
 }
 
 /** @throws DomainError NOT_FOUND for a member who may not open it */
-export async function mustBeOpen(ctx: Context, { id: organisationId, county }: Reach, id: string): Promise<void> {
+export async function mustBeOpen(ctx: Context, { id: organisationId, county }: MeetingScope, id: string): Promise<void> {
   const [open] = await openToFellow(ctx, organisationId)
   if (open !== undefined) await ctx.get(sql`select from meetings.gathering g where g.county = ${county} and g.id = ${id} and ${open}`)
 }
@@ -133,7 +133,7 @@ export const plannedWithin = ({ from, until }: { from?: string | undefined; unti
 ]
 
 /** Ids of the gatherings held exactly here within these days, not of those below; newest first. */
-export async function listOwn(ctx: Context, branch: Reach, days: { from: string; until: string }, most: number): Promise<string[]> {
+export async function listOwn(ctx: Context, branch: MeetingScope, days: { from: string; until: string }, most: number): Promise<string[]> {
   const rows = await ctx.query(sql<{ id: string }>`
     select g.id from meetings.gathering g where ${sql.join([heldIn(branch), ...plannedWithin(days)], sql` and `)}
     order by g.planned_start desc, g.id desc limit ${most}`)

@@ -2,9 +2,9 @@
 import { resolutionKindsAt } from '#contract/party-life/meetings'
 import type * as recording from '#contract/party-life/record'
 import type { BodyOf } from '#contract/operation'
-import { type Context, DomainError, hashOf, mustOwnFiles, refuseMisfit, sql, wrong } from '#platform'
+import { type Context, DomainError, hashOf, assertOwnsFiles, assertNoViolation, sql, validationError } from '#platform'
 import { dayOf, decidersAt, headsOf, heldAmiss, isLateEntry, judgeVote, rollAmiss, votesAmiss } from '#rules'
-import type { Reach } from './scope.ts'
+import type { MeetingScope } from './scope.ts'
 import { tellConfirmers, withHand } from './contributors.ts'
 import { heldOn, type Roster, rosterRows, type Stored, stored } from './read.ts'
 import { snapshotRoster } from './roster.ts'
@@ -23,7 +23,7 @@ export function judgeAll(resolutions: Resolutions, roster: Roster, gathering: St
     const resolution = { ...given, papers: given.papers ?? null }
     const amiss = votesAmiss(resolution, counted)
     if (amiss !== undefined) {
-      throw wrong('VOTES_DO_NOT_ADD_UP', `body.resolutions.${i}.${amiss.field}`, amiss.sentence.zh, amiss.sentence.en)
+      throw validationError('VOTES_DO_NOT_ADD_UP', `body.resolutions.${i}.${amiss.field}`, amiss.sentence.zh, amiss.sentence.en)
     }
     return { ...resolution, ...judgeVote(resolution, counted, decidersAt(gathering)) }
   })
@@ -33,7 +33,7 @@ export function judgeAll(resolutions: Resolutions, roster: Roster, gathering: St
 function refuseForeign(resolutions: Resolutions, gathering: Stored): void {
   const foreign = resolutions.findIndex(({ kind }) => !resolutionKindsAt(gathering).includes(kind))
   if (foreign < 0) return
-  throw wrong(
+  throw validationError(
     'INVALID',
     `body.resolutions.${foreign}.kind`,
     gathering.aboveBranches ? '接收和转正由支部党员大会表决，请选择别的事项。' : '干部任免由党委讨论决定，请选择别的事项。',
@@ -47,24 +47,24 @@ function refuseForeign(resolutions: Resolutions, gathering: Stored): void {
  * Writes the record; may be written again until it is confirmed. The same record sent twice is written once, also when the sender has
  * meanwhile seen what became of the first.
  */
-export async function record(ctx: Context, organisation: Reach, id: string, input: Input): Promise<void> {
+export async function record(ctx: Context, organisation: MeetingScope, id: string, input: Input): Promise<void> {
   const gathering = await stored(ctx, organisation, id, true)
   const { version, ...content } = input
   const hash = hashOf([ctx.account.id, content])
   if (gathering.recordHash?.equals(hash) === true && version <= gathering.version) return
   assertMay('record', gathering.state)
   if (version !== gathering.version) throw new DomainError('STALE_VERSION')
-  refuseMisfit(heldAmiss(input, ctx.now, organisation.county))
+  assertNoViolation(heldAmiss(input, ctx.now, organisation.county))
   const day = heldOn(input.actualStart)
   const when = { on: day, at: organisation.county }
   // Written up later under the day it was held: who belonged then was expected.
   if (day !== gathering.heldOn) await snapshotRoster(ctx, organisation, gathering, day)
   const roster = await rosterRows(ctx, organisation.county, id)
-  refuseMisfit(rollAmiss(input, roster))
+  assertNoViolation(rollAmiss(input, roster))
   const hostName = roster.find((row) => row.memberId === input.hostId)?.name ?? ''
   refuseForeign(input.resolutions, gathering)
   const resolutions = judgeAll(input.resolutions, roster, gathering)
-  await mustOwnFiles(ctx, input.fileIds, gathering.fileIds)
+  await assertOwnsFiles(ctx, input.fileIds, gathering.fileIds)
   const late = isLateEntry(when, dayOf(ctx.now))
   const { actualStart, actualEnd, hostId, agenda, speeches, minutes, fileIds } = input
   const written = { actualStart, actualEnd, heldOn: day, hostId, hostName, agenda, speeches, minutes, fileIds, resolutions }
@@ -85,7 +85,7 @@ export async function record(ctx: Context, organisation: Reach, id: string, inpu
  * After the roll was changed. Once the record is written, who was present decides about its resolutions, and whoever confirms has to look again.
  * @param ofOthers whoever changed it marked somebody else, and so has a hand in the record
  */
-export async function rollChanged(ctx: Context, organisation: Reach, before: Stored, ofOthers: boolean): Promise<void> {
+export async function rollChanged(ctx: Context, organisation: MeetingScope, before: Stored, ofOthers: boolean): Promise<void> {
   const { county, id, state } = before
   if (ofOthers)
     await ctx.query(sql`update meetings.gathering set hands = ${withHand(ctx, before)}::uuid[] where county = ${county} and id = ${id}`)

@@ -11,7 +11,7 @@ import {
   done,
   handle,
   handleGuarded,
-  type Handled,
+  type RouteHandler,
   handleInBatches,
   handleReading,
   type Node,
@@ -24,7 +24,7 @@ import { archive, confirm } from './confirm.ts'
 import { contribute, contributionsTo, decide } from './contributions.ts'
 import { exempted, listExemptions, putExemption, putVisit } from './exemptions.ts'
 import { leadersAbove } from './guests.ts'
-import { type Reach, reachOf } from './scope.ts'
+import { type MeetingScope, reachOf } from './scope.ts'
 import { giveBack, handsIn, waitsForMe } from './contributors.ts'
 import { callRoll, sendNotice, start, takeBackStart } from './hold.ts'
 import { answerComing, askLeave } from './leave.ts'
@@ -42,10 +42,10 @@ import { get, read } from './meetingDetail.ts'
 const through = <Row extends { organisationId: string }>(node: Node, row: Row): Row =>
   node.kind === 'GROUP' ? { ...row, organisationId: node.id } : row
 
-type Step<O> = (ctx: Context, branch: Reach, id: string, body: BodyOf<O>, call: Call<O>) => Promise<void>
+type Step<O> = (ctx: Context, branch: MeetingScope, id: string, body: BodyOf<O>, call: Call<O>) => Promise<void>
 
 /** Does a step of a gathering and answers with the gathering as it then stands. */
-const step = <O extends Operation>(operation: O, work: Step<O>, guards: Parameters<typeof handleGuarded<O>>[1] = {}): Handled =>
+const step = <O extends Operation>(operation: O, work: Step<O>, guards: Parameters<typeof handleGuarded<O>>[1] = {}): RouteHandler =>
   handleGuarded(operation, guards, async (ctx, call) => {
     const { gatheringId: id = '' } = call.params as Record<string, string>
     const branch = await reachOf(ctx, call.node)
@@ -54,7 +54,7 @@ const step = <O extends Operation>(operation: O, work: Step<O>, guards: Paramete
   })
 
 /** A paper or a voice note that belongs to the gathering, for those who may read its record. @throws DomainError NOT_FOUND */
-async function requireHeld(ctx: Context, branch: Reach, gatheringId: string, fileId: string): Promise<void> {
+async function requireHeld(ctx: Context, branch: MeetingScope, gatheringId: string, fileId: string): Promise<void> {
   await mustBeOpen(ctx, branch, gatheringId)
   if ((await stored(ctx, branch, gatheringId)).fileIds.includes(fileId)) return
   const spoken = await contributionsTo(ctx, branch.county, gatheringId)
@@ -74,7 +74,7 @@ const byAnother = {
     handsIn(ctx, await reachOf(ctx, node), params.gatheringId),
 }
 
-export function routes(services: Services): Handled[] {
+export function routes(services: Services): RouteHandler[] {
   return [
     handle(contract.listGatherings, async (ctx, { node, query }) => {
       const { items, next } = await list(ctx, node, query)

@@ -2,10 +2,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listGatherings } from '#contract/party-life/meetings'
 import type { QueryIn } from '#contract/operation'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 
-let place: OpenTestHouse
+let testApp: TestApp
 /** Two who ask the same: of a branch, and of a county above it, where a kind is looked for another way. */
 let people: [person: Person, at: string][]
 
@@ -20,9 +20,9 @@ const laid: [title: string, kind: string, count: number, from: string, until: st
 const of = (kind: string) => `id in (select gathering_id from meetings.segment where kind = '${kind}')`
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  const { id, county, path } = place.node('甲村党支部')
-  await place.inside(async (ctx) => {
+  testApp = await createTestApp()
+  const { id, county, path } = testApp.node('甲村党支部')
+  await testApp.inside(async (ctx) => {
     for (const [title, kind, count, from, until] of laid) {
       await ctx.query(sql`
         insert into meetings.gathering (county, id, organisation_id, path, title, state, mode, planned_start, content_hash)
@@ -33,7 +33,7 @@ beforeAll(async () => {
         select county, gen_random_uuid(), id, ${kind}, 1, planned_start from meetings.gathering where title = ${title}`)
     }
     // A neighbour's are in no answer, though they are newer and of the kind that is looked for along time.
-    const other = place.node('丙村党支部')
+    const other = testApp.node('丙村党支部')
     await ctx.query(sql`
       with g as (
         insert into meetings.gathering (county, id, organisation_id, path, title, state, mode, planned_start, content_hash)
@@ -45,15 +45,15 @@ beforeAll(async () => {
     await ctx.query(sql`analyze meetings.segment`)
   })
   people = [
-    [await place.signIn('BRANCH_SECRETARY', '甲村党支部', {}), '甲村党支部'],
-    [await place.signIn('ORG_DEPARTMENT', '甲县委', {}), '甲县委'],
+    [await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', {}), '甲村党支部'],
+    [await testApp.signIn('ORG_DEPARTMENT', '甲县委', {}), '甲县委'],
   ]
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 /** Ids of all that hold, as a plain question without an index would give them. */
 const everyOne = (holds: string) =>
-  place.inside(async (ctx) => {
+  testApp.inside(async (ctx) => {
     const rows = await ctx.query(sql<{ id: string }>`
       select id from meetings.gathering where title <> '别处的' and ${sql.raw(holds)} order by planned_start desc, id desc`)
     return rows.map((row) => row.id)
@@ -64,7 +64,7 @@ async function pages([person, at]: (typeof people)[number], query: QueryIn<typeo
   let cursor: string | undefined
   for (let n = 0; n < count; n += 1) {
     const page = await person.call(listGatherings, {
-      params: { organisationId: place.node(at).id },
+      params: { organisationId: testApp.node(at).id },
       query: { ...query, ...(cursor === undefined ? {} : { cursor }) },
     })
     found.push(...page.items.map((item) => item.id))
@@ -111,7 +111,7 @@ test.each([
 test('what comes first is found first, and what has begun is told from what is only planned', async () => {
   const first = (await everyOne(`planned_start >= '2026-02-01'`)).at(-1)
   const begun = (await everyOne('true'))[7]
-  await place.inside((ctx) => ctx.query(sql`update meetings.gathering set state = 'IN_PROGRESS' where id = ${begun}`))
+  await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set state = 'IN_PROGRESS' where id = ${begun}`))
   for (const one of people) {
     expect(await pages(one, { from: '2026-02-01', order: 'soonest', limit: 1 }, 2)).toEqual([first])
     expect(await pages(one, { state: 'BEGUN' }, 2)).toEqual([begun])

@@ -4,7 +4,7 @@
  */
 import type { listGatherings } from '#contract/party-life/meetings'
 import type { QueryOf } from '#contract/operation'
-import { comesAfter, contains, type Context, keyOfMoment, type Node, pageOf, type RawBuilder, Scope, sql } from '#platform'
+import { afterCursor, contains, type Context, keyOfMoment, type Node, pageOf, type RawBuilder, Scope, sql } from '#platform'
 import { addDays, addMonths } from '#rules'
 import { begun, isFellow, type ListRow, named, openToFellow, plannedWithin, rowColumns, settled, there } from './read.ts'
 
@@ -34,7 +34,7 @@ export async function list(ctx: Context, node: Node, query: Query) {
   const own = (query.reach === 'own' || isFellow(ctx)) && node.kind !== 'GROUP'
   const below = new Scope(node.path).covers(sql`g.path`)
   const here = own ? sql<boolean>`${below} and g.county = ${node.county} and g.organisation_id = ${node.id}` : below
-  const inside = [here, ...plannedWithin(query), comesAfter(query.cursor, { at: sql`g.planned_start`, id: sql`g.id` })]
+  const inside = [here, ...plannedWithin(query), afterCursor(query.cursor, { at: sql`g.planned_start`, id: sql`g.id` })]
   const beside = [
     ...(await openToFellow(ctx, node.id)),
     ...(query.state === undefined ? [] : [sql<boolean>`g.state = any(${statesOf(query.state)}::text[])`]),
@@ -61,7 +61,7 @@ export async function list(ctx: Context, node: Node, query: Query) {
 /** Gatherings of exactly this organisation, newest first: for its own papers, whatever lies below it. @param branch with the path of a group, only its own */
 export async function listOwn(ctx: Context, { county, id, path }: Node, query: Pick<Query, 'from' | 'until' | 'cursor' | 'limit'>) {
   const own = sql<boolean>`g.county = ${county} and g.organisation_id = ${id}`
-  const after = comesAfter(query.cursor, { at: sql`g.planned_start`, id: sql`g.id` })
+  const after = afterCursor(query.cursor, { at: sql`g.planned_start`, id: sql`g.id` })
   const open = await openToFellow(ctx, id)
   const { items, next } = pageOf(
     await ask(ctx, all([own, ...open, new Scope(path).covers(sql`g.path`), ...plannedWithin(query), after]), query.limit + 1),
@@ -85,7 +85,7 @@ const isWide = ({ path }: Node) => path.split('/').length <= 3
 async function alongKind(ctx: Context, node: Node, query: Query, conditions: Conditions, most: number): Promise<Found[] | undefined> {
   if (query.kind === undefined || !isWide(node)) return undefined
   const [at, id] = [sql`s.planned_start`, sql`s.gathering_id`]
-  const ofKind = [isOfKind(query), ...plannedWithin(query, at), comesAfter(query.cursor, { at, id })]
+  const ofKind = [isOfKind(query), ...plannedWithin(query, at), afterCursor(query.cursor, { at, id })]
   const order = sql`order by s.planned_start desc, s.gathering_id desc`
   const looked = sql`(
     select s.county, s.gathering_id, s.planned_start from meetings.segment s where ${sql.join(ofKind, sql` and `)} ${order} limit ${few}) s`

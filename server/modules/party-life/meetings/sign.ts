@@ -1,5 +1,5 @@
 /** Signing the record: a person's own act, with its time. */
-import { type Context, DomainError, type Node, sql, wrong } from '#platform'
+import { type Context, DomainError, type Node, sql, validationError } from '#platform'
 import { type Stored, stored } from './read.ts'
 import { assertMay } from './states.ts'
 
@@ -14,7 +14,7 @@ export const saysSomething = ({ minutes, agenda }: Written): boolean =>
 /** Nobody vouches for an empty page. @throws DomainError RECORD_INCOMPLETE */
 export function mustSaySomething(written: Written): void {
   if (saysSomething(written)) return
-  throw wrong(
+  throw validationError(
     'RECORD_INCOMPLETE',
     'minutes',
     '记录还是空的：至少写明议题情况或会议内容（条例要求的记录要素）。',

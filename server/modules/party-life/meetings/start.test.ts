@@ -7,24 +7,24 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { askLeave, putAttendance } from '#contract/party-life/attendance'
 import { getGathering, listMyGatherings, notifyGathering, putGathering, startGathering, takeBackStart } from '#contract/party-life/meetings'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let member: Person
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  const [first = '', second = ''] = await place.addMembers('甲村党支部', 2)
-  secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部', { memberId: first })
-  member = await place.signIn('MEMBER', '甲村党支部', { memberId: second })
+  testApp = await createTestApp()
+  const [first = '', second = ''] = await testApp.addMembers('甲村党支部', 2)
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { memberId: first })
+  member = await testApp.signIn('MEMBER', '甲村党支部', { memberId: second })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const inDays = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString()
 
 async function planned() {
-  const params = { organisationId: place.node('甲村党支部').id, gatheringId: randomUUID() }
+  const params = { organisationId: testApp.node('甲村党支部').id, gatheringId: randomUUID() }
   const segments = [{ id: randomUUID(), kind: 'THEME_DAY' as const }]
   await secretary.call(putGathering, { params, body: { title: '主题党日', segments, mode: 'ONSITE', plannedStart: inDays(5) } })
   return params

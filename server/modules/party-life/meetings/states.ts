@@ -1,7 +1,7 @@
 /** What may be done with a gathering where it stands. Its life is in `contract/steps.ts`. */
 import { gatheringStates } from '#contract/party-life/meetings'
 import { gatheringMay, type GatheringStep, gatheringSteps } from '#contract/steps'
-import { type Context, mustBeAt } from '#platform'
+import { type Context, assertState } from '#platform'
 import { type GatheringState, withinEach } from '#rules'
 
 export type State = GatheringState
@@ -9,7 +9,7 @@ export type State = GatheringState
 const life = { record: { zh: '这次活动', en: 'this gathering' }, states: withinEach(gatheringStates.words) }
 
 /** @throws DomainError WRONG_STATE saying in which states it is possible */
-export const assertMay = (step: GatheringStep, state: State): void => mustBeAt(life, gatheringSteps[step], state)
+export const assertMay = (step: GatheringStep, state: State): void => assertState(life, gatheringSteps[step], state)
 
 type Shown = Parameters<typeof gatheringMay>[0] & { organisationId: string }
 

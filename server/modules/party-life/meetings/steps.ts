@@ -1,5 +1,5 @@
 /** What every step of a gathering does alike. */
-import { cannot, type Context, DomainError, update } from '#platform'
+import { domainError, type Context, DomainError, update } from '#platform'
 import type { Stored } from './read.ts'
 
 export const notYours = () =>
@@ -8,7 +8,11 @@ export const notYours = () =>
     sentence: { zh: '只能为自己签到和请假。', en: 'You can only sign in and ask for leave for yourself.' },
   })
 export const notOnRoster = () =>
-  cannot('NOT_ON_ROSTER', '您不在这次活动的应到名单上，请联系记录人。', 'You are not on the roster of this gathering; ask the recorder.')
+  domainError(
+    'NOT_ON_ROSTER',
+    '您不在这次活动的应到名单上，请联系记录人。',
+    'You are not on the roster of this gathering; ask the recorder.',
+  )
 
 /** Writes other values into a gathering. */
 export const set = (ctx: Context, { county, id }: Pick<Stored, 'county' | 'id'>, row: Parameters<typeof update>[2]): Promise<unknown> =>

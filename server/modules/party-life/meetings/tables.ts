@@ -9,9 +9,9 @@ import {
   segmentKinds,
   signers,
 } from '#contract/party-life/meetings'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   {
     table: 'meetings.gathering',
     placement: 'distributed',

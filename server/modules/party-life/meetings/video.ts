@@ -4,9 +4,9 @@ import type { ReturnsOf } from '#contract/operation'
 import { holds, ofMembership, reaches } from '#contract/roles'
 import { findNode } from '#modules/directory/organisations'
 import { findRoom, openRoom, peopleOf, type Room, type RoomKind } from '#modules/core/rooms'
-import { cannot, type Context, hashOf, idOf, sql, type Task } from '#platform'
+import { domainError, type Context, hashOf, idOf, sql, type Task } from '#platform'
 import { isOver } from '#rules'
-import type { Reach } from './scope.ts'
+import type { MeetingScope } from './scope.ts'
 import { mustBeOpen, stored } from './read.ts'
 import type { State } from './states.ts'
 
@@ -54,14 +54,14 @@ export const ofGatherings: RoomKind = {
   mayReview: async (ctx, room) => (await standingAt(ctx, room)).keeps,
 }
 
-async function find(ctx: Context, branch: Reach, id: string) {
+async function find(ctx: Context, branch: MeetingScope, id: string) {
   await mustBeOpen(ctx, branch, id)
   const gathering = await stored(ctx, branch, id)
   const which = { county: branch.county, subjectId: gathering.id }
   return { gathering, roomId: roomIdOf(which), room: await findRoom(ctx, roomIdOf(which)), ...(await standingAt(ctx, which)) }
 }
 
-export async function videoOf(ctx: Context, branch: Reach, id: string): Promise<ReturnsOf<typeof getVideo>> {
+export async function videoOf(ctx: Context, branch: MeetingScope, id: string): Promise<ReturnsOf<typeof getVideo>> {
   const { room, part, keeps, state, ...found } = await find(ctx, branch, id)
   const people = room !== undefined && keeps && !isOver(state) ? await peopleOf(ctx, room.id) : []
   const there = people.filter((person) => person.part !== 'WATCHER' && person.spans.length > 0)
@@ -78,16 +78,16 @@ export async function videoOf(ctx: Context, branch: Reach, id: string): Promise<
 }
 
 /** Whoever comes first opens it; once a host has ended it, only a host does. */
-export async function openVideo(ctx: Context, branch: Reach, id: string): Promise<{ roomId: string }> {
+export async function openVideo(ctx: Context, branch: MeetingScope, id: string): Promise<{ roomId: string }> {
   const { gathering, roomId, room, part, ...found } = await find(ctx, branch, id)
   if (part === undefined)
-    throw cannot(
+    throw domainError(
       'NOT_ON_ROSTER',
       '您不在这次会议的名单上。请主持人发一个邀请链接。',
       'You are not on the roster of this gathering; ask its host for an invitation link.',
     )
   if (!found.isOn)
-    throw cannot(
+    throw domainError(
       'NO_VIDEO',
       '视频会议室在开会前半小时打开，写完记录后关闭；只在现场开的会没有。',
       'The video room opens half an hour before the gathering and shuts when its record is written; one that is on site alone has none.',

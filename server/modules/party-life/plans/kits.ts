@@ -2,21 +2,21 @@
 import type { z } from 'zod'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/party-life/plans'
-import { superiorsOf, trailOf } from '#modules/directory/organisations'
+import { superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import {
-  cannot,
+  domainError,
   type Context,
   DomainError,
   hashOf,
   isId,
-  mustOwnFiles,
+  assertOwnsFiles,
   type Node,
   pageBy,
   type RawBuilder,
   save,
-  sentAgain,
+  checkIdempotency,
   sql,
-  wrongCursor,
+  invalidCursor,
 } from '#platform'
 
 type Kit = z.output<typeof contract.Kit>
@@ -33,7 +33,7 @@ const kitsWhere = (condition: RawBuilder<unknown>, rest: RawBuilder<unknown> = s
 /** This organisation and those above it, the nearest first. */
 async function publishersFor(ctx: Context, node: Node): Promise<Pick<Node, 'id' | 'county' | 'name'>[]> {
   const above = await superiorsOf(ctx, [node.path])
-  return [node, ...trailOf(node.path, above).toReversed()].filter((each, n, all) => all.findIndex(({ id }) => id === each.id) === n)
+  return [node, ...ancestorsOf(node.path, above).toReversed()].filter((each, n, all) => all.findIndex(({ id }) => id === each.id) === n)
 }
 
 /** What is offered to this organisation for these months; the nearest publisher first in each month. */
@@ -57,7 +57,7 @@ export async function listKits(
   query: QueryOf<typeof contract.listKits>,
 ): Promise<ReturnsOf<typeof contract.listKits>> {
   const [month = '', id = ''] = (query.cursor ?? '').split('~')
-  if (query.cursor !== undefined && (!/^\d{4}-\d\d$/.test(month) || !isId(id))) throw wrongCursor()
+  if (query.cursor !== undefined && (!/^\d{4}-\d\d$/.test(month) || !isId(id))) throw invalidCursor()
   const ofNode = sql`k.county = ${node.county} and k.organisation_id = ${node.id}`
   const after = query.cursor === undefined ? sql`true` : sql`(k.month < ${month} or (k.month = ${month} and k.id > ${id}::uuid))`
   const rows = await ctx.query(kitsWhere(sql`${ofNode} and ${after}`, sql`order by k.month desc, k.id limit ${query.limit + 1}`))
@@ -83,11 +83,11 @@ export async function putKit(ctx: Context, node: Node, id: string, input: BodyOf
   }>`
     select organisation_id, version, content_hash, withdrawn_at is not null as withdrawn, file_ids
     from plans.kit where county = ${node.county} and id = ${id} for update`)
-  if (sentAgain(before, { organisationId: node.id }, { contentHash }, version) !== undefined) return own(ctx, node, id)
+  if (checkIdempotency(before, { organisationId: node.id }, { contentHash }, version) !== undefined) return own(ctx, node, id)
   if (before?.withdrawn === true) {
-    throw cannot('WRONG_STATE', '这个主题党日包已经撤回，请另发一个。', 'This kit was withdrawn; publish another one.')
+    throw domainError('WRONG_STATE', '这个主题党日包已经撤回，请另发一个。', 'This kit was withdrawn; publish another one.')
   }
-  await mustOwnFiles(ctx, input.fileIds, before?.fileIds ?? [])
+  await assertOwnsFiles(ctx, input.fileIds, before?.fileIds ?? [])
   await ctx.query(save('plans.kit', before, { county: node.county, id }, { ...content, contentHash }, { organisationId: node.id }))
   ctx.happened('plans.kit.published', node, id)
   return own(ctx, node, id)

@@ -6,15 +6,15 @@ import { putFile } from '#contract/portal/files'
 import { listGatherings, putGathering } from '#contract/party-life/meetings'
 import type { BodyIn } from '#contract/operation'
 import { getKitFile, getPlanBasis, listKits, putKit, putMarketDays, putSeries, withdrawKit } from '#contract/party-life/plans'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { addMonths, arrange, calendarOf, dayOf, habitsOf, type KnownGathering } from '#rules'
 import { tone } from '../../../test/sound.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let admin: Person
-const branch = () => place.node('甲村党支部')
-const town = () => place.node('甲镇党委')
+const branch = () => testApp.node('甲村党支部')
+const town = () => testApp.node('甲镇党委')
 const at = () => ({ organisationId: branch().id })
 
 const today = dayOf(new Date())
@@ -33,14 +33,14 @@ const fixedDay: BodyIn<typeof putSeries> = {
 }
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  secretary = await place.signIn('BRANCH_SECRETARY', branch(), { name: '李书记' })
-  admin = await place.signIn('COMMITTEE_ADMIN', town())
-  await place.addMembers(branch(), 11)
-  await place.catchUp()
+  testApp = await createTestApp()
+  secretary = await testApp.signIn('BRANCH_SECRETARY', branch(), { name: '李书记' })
+  admin = await testApp.signIn('COMMITTEE_ADMIN', town())
+  await testApp.addMembers(branch(), 11)
+  await testApp.catchUp()
 })
 
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 describe('the fixed day of a branch', () => {
   const seriesId = randomUUID()
@@ -97,8 +97,8 @@ describe('a kit from the town', () => {
       [],
     )
     expect((await secretary.ask(getKitFile, { params: { ...at(), kitId, kitFileId } })).body).toEqual(sound)
-    const far = place.node('丙村党支部')
-    const stranger = await place.signIn('BRANCH_SECRETARY', far)
+    const far = testApp.node('丙村党支部')
+    const stranger = await testApp.signIn('BRANCH_SECRETARY', far)
     expect((await stranger.call(getPlanBasis, { params: { organisationId: far.id } })).kits).toEqual([])
     expect(await stranger.refusal(getKitFile, { params: { organisationId: far.id, kitId, kitFileId } })).toMatchObject({ status: 404 })
   })

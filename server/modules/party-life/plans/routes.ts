@@ -1,7 +1,7 @@
 import type { ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/party-life/plans'
 import { listNodes } from '#modules/directory/organisations'
-import { type Context, handle, type Handled, type Node, type Services } from '#platform'
+import { type Context, handle, type RouteHandler, type Node, type Services } from '#platform'
 import { addMonths, dayOf } from '#rules'
 import { checkKitFile, kitsFor, listKits, putKit, withdrawKit } from './kits.ts'
 import { getMarketDays, listSeries, putMarketDays, putSeries } from './series.ts'
@@ -28,7 +28,7 @@ async function basis(
   return { organisationId: node.id, county: node.county, ...days, series, groups, kits }
 }
 
-export const routes = (services: Services): Handled[] => [
+export const routes = (services: Services): RouteHandler[] => [
   handle(contract.getPlanBasis, (ctx, { node, query }) => basis(ctx, node, query)),
   handle(contract.putMarketDays, (ctx, { node, body }) => putMarketDays(ctx, node, body)),
   handle(contract.putSeries, (ctx, { node, params, body }) => putSeries(ctx, node, params.seriesId, body)),

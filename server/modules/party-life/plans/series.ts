@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/party-life/plans'
 import { mustBeGroup } from '#modules/directory/organisations'
-import { type Context, DomainError, hashOf, type Node, save, sentAgain, sql, wrong } from '#platform'
+import { type Context, DomainError, hashOf, type Node, save, checkIdempotency, sql, validationError } from '#platform'
 import { peopleOf } from '#rules'
 
 type Series = z.output<typeof contract.Series>
@@ -23,7 +23,7 @@ export async function putSeries(ctx: Context, organisation: Node, id: string, in
   const before = await ctx.find(sql<{ organisationId: string; version: number; contentHash: Buffer }>`
     select organisation_id, version, content_hash from plans.series
     where county = ${county} and id = ${id} for update`)
-  if (sentAgain(before, { organisationId: organisation.id }, { contentHash }, version) === undefined) {
+  if (checkIdempotency(before, { organisationId: organisation.id }, { contentHash }, version) === undefined) {
     await check(ctx, organisation, input)
     const { on: dayRule, start: startTime, from: fromDay, until: untilDay, ...rest } = content
     const series = { ...rest, dayRule, startTime, fromDay, untilDay, contentHash }
@@ -35,17 +35,18 @@ export async function putSeries(ctx: Context, organisation: Node, id: string, in
 
 async function check(ctx: Context, organisation: Node, input: BodyOf<typeof contract.putSeries>): Promise<void> {
   const { kinds, groupId, months, from, until } = input
-  if (new Set(kinds).size !== kinds.length) throw wrong('INVALID', 'body.kinds', '同一种活动不能选两次。', 'The same kind is chosen twice.')
+  if (new Set(kinds).size !== kinds.length)
+    throw validationError('INVALID', 'body.kinds', '同一种活动不能选两次。', 'The same kind is chosen twice.')
   if (new Set(months).size !== months.length)
-    throw wrong('INVALID', 'body.months', '同一个月不能选两次。', 'The same month is chosen twice.')
+    throw validationError('INVALID', 'body.months', '同一个月不能选两次。', 'The same month is chosen twice.')
   if (new Set(kinds.map((kind) => peopleOf({ kinds: [kind], groupId }))).size > 1) {
     const en = 'A committee or group meeting has another roster than a meeting of all; make them a series of their own.'
-    throw wrong('INVALID', 'body.kinds', '支委会、党小组会与党员大会、主题党日的应到人员不同，请分别设置。', en)
+    throw validationError('INVALID', 'body.kinds', '支委会、党小组会与党员大会、主题党日的应到人员不同，请分别设置。', en)
   }
   if (until !== null && until < from)
-    throw wrong('INVALID', 'body.until', '结束日期不能早于开始日期。', 'The last day must not be before the first.')
+    throw validationError('INVALID', 'body.until', '结束日期不能早于开始日期。', 'The last day must not be before the first.')
   if (kinds.includes('GROUP_MEETING') && groupId === null)
-    throw wrong('INVALID', 'body.groupId', '请选择开会的党小组。', 'Choose the group that meets.')
+    throw validationError('INVALID', 'body.groupId', '请选择开会的党小组。', 'Choose the group that meets.')
   if (groupId !== null) await mustBeGroup(ctx, organisation, groupId)
 }
 

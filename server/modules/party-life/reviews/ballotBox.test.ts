@@ -13,7 +13,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getBox, putBallot, putMyToken } from '#contract/party-life/ballots'
 import { listNotifications } from '#contract/portal/notifications'
 import * as reviews from '#contract/party-life/reviews'
-import { onServer, openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { onServer, createTestApp, type TestApp, type Person } from '#test-app'
 import { sql, transact } from '#platform'
 import { dayOf } from '#rules'
 import { registerMembers } from '../../../test/membership.ts'
@@ -25,7 +25,7 @@ import { replaceLostBoxes, tidy } from './ballotStoreHealth.ts'
 const thisYear = dayOf(new Date()).slice(0, 4)
 /** Full members; one on probation is on the roster too. */
 const people = 9
-let place: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let members: Person[]
 let newcomer: Person
@@ -34,28 +34,28 @@ let server: Running | undefined
 let year = Number(thisYear) + 1
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
+  testApp = await createTestApp()
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
   members = []
-  for (const memberId of await place.addMembers('甲村党支部', people))
-    members.push(await place.signIn('MEMBER', '甲村党支部', { memberId }))
+  for (const memberId of await testApp.addMembers('甲村党支部', people))
+    members.push(await testApp.signIn('MEMBER', '甲村党支部', { memberId }))
   const onProbation = { stage: 'PROBATIONARY' as const, fullMemberOn: null }
-  const [memberId = ''] = await registerMembers(secretary, place.node('甲村党支部'), 1, onProbation)
-  newcomer = await place.signIn('MEMBER', '甲村党支部', { memberId })
+  const [memberId = ''] = await registerMembers(secretary, testApp.node('甲村党支部'), 1, onProbation)
+  newcomer = await testApp.signIn('MEMBER', '甲村党支部', { memberId })
 })
 afterAll(async () => {
   await server?.stop()
-  await place.close()
+  await testApp.close()
 })
 
-const member = (n: number): Person => members[n] ?? place.stranger
+const member = (n: number): Person => members[n] ?? testApp.stranger
 const others = (n: number, grade: (typeof reviews.grades)[number] = 'QUALIFIED') =>
   members.filter((_, other) => other !== n).map(({ memberId }) => ({ memberId, grade }))
 
 /** Opens the ratings of a year nobody has reviewed yet. */
 async function openRatings(): Promise<Ballot['params']> {
   year -= 1
-  const params = { organisationId: place.node('甲村党支部').id, year: String(year) }
+  const params = { organisationId: testApp.node('甲村党支部').id, year: String(year) }
   const { version } = await secretary.call(reviews.putReview, { params, body: {} })
   await secretary.call(reviews.openRatings, { params, body: { version } })
   return params
@@ -72,53 +72,53 @@ const allHave = (votes: number) => Array.from({ length: people }, () => votes)
 
 test('a token is good once, for one review, and for nobody who says who they are', async () => {
   const [first, second] = [await openRatings(), await openRatings()]
-  const ballot = await vote(member(0), place.stranger, first, others(0))
-  const again = await sealedTo(place.stranger, { ...ballot, token: ballot.body.token, rows: others(0, 'UNQUALIFIED') })
-  expect(await place.stranger.call(putBallot, again)).toMatchObject({ repeated: true })
-  const refused = await place.stranger.refusal(putBallot, { params: second, body: ballot.body })
+  const ballot = await vote(member(0), testApp.stranger, first, others(0))
+  const again = await sealedTo(testApp.stranger, { ...ballot, token: ballot.body.token, rows: others(0, 'UNQUALIFIED') })
+  expect(await testApp.stranger.call(putBallot, again)).toMatchObject({ repeated: true })
+  const refused = await testApp.stranger.refusal(putBallot, { params: second, body: ballot.body })
   expect(refused).toMatchObject({ code: 'BALLOT_INVALID', fields: [{ path: 'body.token' }] })
   expect(await member(0).refusal(putBallot, ballot)).toMatchObject({ detail: expect.stringContaining('登录身份') as string })
 
   const asked = { params: { year: second.year }, body: { blinded: Buffer.alloc(32).toString('base64url') } }
   expect(await member(8).refusal(putMyToken, asked)).toMatchObject({ status: 400, fields: [{ path: 'body.blinded' }] })
-  await fillIn(member(1), place.stranger, second, others(1))
-  await expect(fillIn(member(1), place.stranger, second, others(1))).rejects.toThrow('TOKEN_TAKEN')
-  for (const n of [1, 2, 3, 4]) await vote(member(n), place.stranger, first, others(n))
+  await fillIn(member(1), testApp.stranger, second, others(1))
+  await expect(fillIn(member(1), testApp.stranger, second, others(1))).rejects.toThrow('TOKEN_TAKEN')
+  for (const n of [1, 2, 3, 4]) await vote(member(n), testApp.stranger, first, others(n))
   expect(await count(first)).toEqual(allHave(5))
 })
 
 test('a phone that was tampered with gives everybody one vote at most and cannot stop the count', async () => {
   const params = await openRatings()
-  const twice = await fillIn(member(0), place.stranger, params, others(0))
-  const tampered = (rows: Ballot['rows']) => sealedTo(place.stranger, { ...twice, token: twice.body.token, rows })
-  const refused = await place.stranger.refusal(putBallot, await tampered([...twice.rows, ...others(0)]))
+  const twice = await fillIn(member(0), testApp.stranger, params, others(0))
+  const tampered = (rows: Ballot['rows']) => sealedTo(testApp.stranger, { ...twice, token: twice.body.token, rows })
+  const refused = await testApp.stranger.refusal(putBallot, await tampered([...twice.rows, ...others(0)]))
   expect(refused).toMatchObject({ code: 'BALLOT_INVALID', fields: [{ path: 'body.sealed' }] })
-  await place.stranger.call(putBallot, await tampered([...others(-1), { memberId: randomUUID(), grade: 'UNQUALIFIED' }]))
-  for (const n of [1, 2, 3, 4]) await vote(member(n), place.stranger, params, others(n))
+  await testApp.stranger.call(putBallot, await tampered([...others(-1), { memberId: randomUUID(), grade: 'UNQUALIFIED' }]))
+  for (const n of [1, 2, 3, 4]) await vote(member(n), testApp.stranger, params, others(n))
   expect(await count(params)).toEqual(allHave(5))
 })
 
 test('a single ballot among empty ones is not counted, nor are the votes for a member whom fewer than five rate', async () => {
   const params = await openRatings()
-  await vote(member(0), place.stranger, params, others(0))
-  for (const n of [1, 2, 3, 4]) await vote(member(n), place.stranger, params, [])
+  await vote(member(0), testApp.stranger, params, others(0))
+  for (const n of [1, 2, 3, 4]) await vote(member(n), testApp.stranger, params, [])
   await expect(count(params)).rejects.toThrow('TOO_FEW_BALLOTS')
   const notOfTheLast = (n: number) => others(n).filter(({ memberId }) => memberId !== member(people - 1).memberId)
-  for (const n of [5, 6, 7]) await vote(member(n), place.stranger, params, notOfTheLast(n))
-  await vote(newcomer, place.stranger, params, notOfTheLast(-1))
+  for (const n of [5, 6, 7]) await vote(member(n), testApp.stranger, params, notOfTheLast(n))
+  await vote(newcomer, testApp.stranger, params, notOfTheLast(-1))
   expect((await count(params)).toSorted((a, b) => a - b)).toEqual([-1, ...allHave(5).slice(1)])
 })
 
 test('one on probation votes like everybody', async () => {
   const params = await openRatings()
-  for (const n of [0, 1, 2, 3]) await vote(member(n), place.stranger, params, others(n))
-  await vote(newcomer, place.stranger, params, others(-1))
+  for (const n of [0, 1, 2, 3]) await vote(member(n), testApp.stranger, params, others(n))
+  await vote(newcomer, testApp.stranger, params, others(-1))
   expect(await count(params)).toEqual(allHave(5))
 })
 
 test('what is on paper is held against the number of ballots, never against what is on them', async () => {
   const params = await openRatings()
-  for (const n of enough) await vote(member(n), place.stranger, params, others(n))
+  for (const n of enough) await vote(member(n), testApp.stranger, params, others(n))
   const votes = (QUALIFIED: number) => ({ EXCELLENT: 0, QUALIFIED, BASICALLY_QUALIFIED: 0, UNQUALIFIED: 0 })
   const enter = (papers: number) =>
     secretary.call(reviews.putTallies, {
@@ -133,24 +133,24 @@ test('what is on paper is held against the number of ballots, never against what
 
 test('a count that fails half-way leaves a closed box: nobody can tell a ballot by the difference', async () => {
   const params = await openRatings()
-  for (const n of enough) await vote(member(n), place.stranger, params, others(n))
-  const late = await fillIn(member(5), place.stranger, params, others(5))
-  const { boxId } = await place.stranger.call(getBox, { params })
-  await onServer(place.url, `alter table reviews.person add constraint breaks check (year <> '${params.year}' or phones is null)`)
+  for (const n of enough) await vote(member(n), testApp.stranger, params, others(n))
+  const late = await fillIn(member(5), testApp.stranger, params, others(5))
+  const { boxId } = await testApp.stranger.call(getBox, { params })
+  await onServer(testApp.url, `alter table reviews.person add constraint breaks check (year <> '${params.year}' or phones is null)`)
   await expect(count(params)).rejects.toThrow('500')
-  expect(await place.stranger.refusal(putBallot, late)).toMatchObject({ code: 'BUSY' })
-  await onServer(place.url, 'alter table reviews.person drop constraint breaks')
+  expect(await testApp.stranger.refusal(putBallot, late)).toMatchObject({ code: 'BUSY' })
+  await onServer(testApp.url, 'alter table reviews.person drop constraint breaks')
   expect(await count(params)).toEqual(allHave(5))
-  expect(await place.stranger.refusal(getBox, { params })).toMatchObject({ status: 404 })
+  expect(await testApp.stranger.refusal(getBox, { params })).toMatchObject({ status: 404 })
   expect(boxId).not.toBe('')
   expect(await boxFiles(params)).toEqual([])
 })
 
 test('a killed process loses no ballot', { timeout: 300_000 }, async () => {
   const params = await openRatings()
-  const first = await startServer(place.dataDir, place.url)
+  const first = await startServer(testApp.dataDir, testApp.url)
   server = first
-  const asked = place.stranger.on(reach(first))
+  const asked = testApp.stranger.on(reach(first))
   const handed: Ballot[] = []
   for (const [n, person] of members.entries()) handed.push(await fillIn(person.on(reach(first)), asked, params, others(n)))
   // Killed while the ballots arrive: some are in, some are cut off, nobody knows which.
@@ -158,8 +158,8 @@ test('a killed process loses no ballot', { timeout: 300_000 }, async () => {
   await Promise.any(arriving)
   first.process.kill('SIGKILL')
   const arrived = (await Promise.allSettled(arriving)).filter(({ status }) => status === 'fulfilled').length
-  server = await startServer(place.dataDir, place.url)
-  const nobody = place.stranger.on(reach(server))
+  server = await startServer(testApp.dataDir, testApp.url)
+  const nobody = testApp.stranger.on(reach(server))
   const repeated = []
   for (const ballot of handed) repeated.push((await nobody.call(putBallot, ballot)).repeated)
   expect(repeated.filter(Boolean).length).toBeGreaterThanOrEqual(arrived)
@@ -169,43 +169,43 @@ test('a killed process loses no ballot', { timeout: 300_000 }, async () => {
 test('a machine that loses its power loses the box: phones hand in again, and who voted is told once', async () => {
   const params = await openRatings()
   const kept: Ballot[] = []
-  for (const n of enough) kept.push(await vote(member(n), place.stranger, params, others(n)))
-  const before = await place.stranger.call(getBox, { params })
-  expect(await place.stranger.call(getBox, { params })).toEqual(before)
+  for (const n of enough) kept.push(await vote(member(n), testApp.stranger, params, others(n)))
+  const before = await testApp.stranger.call(getBox, { params })
+  expect(await testApp.stranger.call(getBox, { params })).toEqual(before)
   await losePower()
   expect(await secretary.call(reviews.getReview, { params })).toMatchObject({ tokens: 5, ballots: null })
-  expect(await place.stranger.refusal(getBox, { params })).toMatchObject({ code: 'BOX_ELSEWHERE', status: 503 })
+  expect(await testApp.stranger.refusal(getBox, { params })).toMatchObject({ code: 'BOX_ELSEWHERE', status: 503 })
   await silence()
-  const after = await place.stranger.call(getBox, { params })
+  const after = await testApp.stranger.call(getBox, { params })
   expect(after.boxId).not.toBe(before.boxId)
   expect(await secretary.call(reviews.getReview, { params })).toMatchObject({ tokens: 5, ballots: 0 })
   const told = async (n: number) =>
     (await member(n).call(listNotifications)).items.filter(({ title }) => JSON.stringify(title).includes('票箱断过电'))
   expect([(await told(0)).length, (await told(5)).length]).toEqual([1, 0])
   await expect(count(params)).rejects.toThrow('TOO_FEW_BALLOTS')
-  expect(await place.stranger.refusal(putBallot, kept[0] as Ballot), 'a token of the lost box').toMatchObject({ code: 'BALLOT_INVALID' })
+  expect(await testApp.stranger.refusal(putBallot, kept[0] as Ballot), 'a token of the lost box').toMatchObject({ code: 'BALLOT_INVALID' })
   for (const [n, ballot] of kept.entries())
-    expect(await handInAgain(member(n), place.stranger, ballot)).toEqual({ boxId: after.boxId, repeated: false })
+    expect(await handInAgain(member(n), testApp.stranger, ballot)).toEqual({ boxId: after.boxId, repeated: false })
   expect(await count(params)).toEqual(allHave(5))
 })
 
 test('a key that cannot be opened yet is no reason to begin a box anew', async () => {
   const params = await openRatings()
-  for (const n of enough) await vote(member(n), place.stranger, params, others(n))
+  for (const n of enough) await vote(member(n), testApp.stranger, params, others(n))
   const setKeyNumber = (number: number) =>
-    place.inside((ctx) =>
+    testApp.inside((ctx) =>
       ctx.query(sql`update reviews.box set key_sealed = set_byte(key_sealed, 0, ${number}) where year = ${params.year}`),
     )
   await setKeyNumber(2)
-  expect(await place.stranger.refusal(getBox, { params })).toMatchObject({ status: 500 })
+  expect(await testApp.stranger.refusal(getBox, { params })).toMatchObject({ status: 500 })
   await setKeyNumber(1)
   expect(await count(params)).toEqual(allHave(5))
 })
 
 test('of two machines one keeps the box; the other asks to come again, and takes over when the first is gone', async () => {
   const params = await openRatings()
-  const beside = await place.openBeside(join(place.dataDir, 'beside'))
-  const [here, there] = [place.stranger, place.stranger.on(beside.app)]
+  const beside = await testApp.openBeside(join(testApp.dataDir, 'beside'))
+  const [here, there] = [testApp.stranger, testApp.stranger.on(beside.app)]
   const kept: Ballot[] = []
   for (const n of enough) kept.push(await vote(member(n), here, params, others(n)))
   expect(await there.refusal(putBallot, kept[0] as Ballot)).toMatchObject({ code: 'BOX_ELSEWHERE' })
@@ -222,38 +222,38 @@ test('of two machines one keeps the box; the other asks to come again, and takes
 
 test('the owner of the database cannot have a box counted twice, nor another put in its place', async () => {
   const params = await openRatings()
-  for (const n of enough) await vote(member(n), place.stranger, params, others(n))
-  const { boxId } = await place.stranger.call(getBox, { params })
+  for (const n of enough) await vote(member(n), testApp.stranger, params, others(n))
+  const { boxId } = await testApp.stranger.call(getBox, { params })
   const owner = (text: string) =>
-    onServer(place.url, text.replaceAll('$1', `organisation_id = '${params.organisationId}' and year = '${params.year}'`))
+    onServer(testApp.url, text.replaceAll('$1', `organisation_id = '${params.organisationId}' and year = '${params.year}'`))
   for (const change of ['id = gen_random_uuid()', 'keeper_id = null, lost = true']) {
     await owner(`update reviews.box set ${change} where $1`)
-    expect(await place.stranger.call(getBox, { params }), change).toMatchObject({ boxId })
+    expect(await testApp.stranger.call(getBox, { params }), change).toMatchObject({ boxId })
   }
   await owner('create table public.kept as select * from reviews.box where $1')
   expect(await count(params)).toEqual(allHave(5))
   await owner(
     `insert into reviews.box select * from public.kept; drop table public.kept; update reviews.review set state = 'RATING' where $1`,
   )
-  expect(await place.stranger.refusal(getBox, { params })).toMatchObject({ status: 404 })
+  expect(await testApp.stranger.refusal(getBox, { params })).toMatchObject({ status: 404 })
   await expect(count(params)).rejects.toThrow('NOT_FOUND')
 })
 
 test('a counted box stays closed when the memory of the machine is empty; paper is left', async () => {
   const params = await openRatings()
   const kept: Ballot[] = []
-  for (const n of [...enough, 5]) kept.push(await vote(member(n), place.stranger, params, others(n)))
+  for (const n of [...enough, 5]) kept.push(await vote(member(n), testApp.stranger, params, others(n)))
   const ofReview = `organisation_id = '${params.organisationId}' and year = '${params.year}'`
-  await onServer(place.url, `create table public.kept as select * from reviews.box where ${ofReview}`)
+  await onServer(testApp.url, `create table public.kept as select * from reviews.box where ${ofReview}`)
   expect(await count(params)).toEqual(allHave(6))
   // After a change of the lookup key the folder in memory is not found either.
   await losePower()
   await onServer(
-    place.url,
+    testApp.url,
     `insert into reviews.box select * from public.kept; drop table public.kept;
      update reviews.box set keeper_id = null where ${ofReview}; update reviews.review set state = 'RATING', ballots = 0 where ${ofReview}`,
   )
-  await expect(handInAgain(member(0), place.stranger, kept[0] as Ballot)).rejects.toThrow('NOT_FOUND')
+  await expect(handInAgain(member(0), testApp.stranger, kept[0] as Ballot)).rejects.toThrow('NOT_FOUND')
   await expect(count(params)).rejects.toThrow('NOT_FOUND')
   const { version } = await secretary.call(reviews.getReview, { params })
   const onPaper = await secretary.call(reviews.closeRatings, { params, body: { version, withoutPhones: true } })
@@ -262,9 +262,9 @@ test('a counted box stays closed when the memory of the machine is empty; paper 
 
 test('nobody gets a second token, whatever the owner of the database writes of those who took one', async () => {
   const params = await openRatings()
-  await vote(member(0), place.stranger, params, others(0))
+  await vote(member(0), testApp.stranger, params, others(0))
   const ofVoter = `year = '${params.year}' and member_id = '${member(0).memberId}'`
-  const asking = askForToken(params, (await place.stranger.call(getBox, { params })).publicKey)
+  const asking = askForToken(params, (await testApp.stranger.call(getBox, { params })).publicKey)
   const another = { params: { year: params.year }, body: { blinded: asking.blinded } }
   const asked = Buffer.from(asking.blinded, 'base64url').toString('hex')
   for (const change of [
@@ -272,22 +272,22 @@ test('nobody gets a second token, whatever the owner of the database writes of t
     `update reviews.voter set member_id = '${member(1).memberId}' where ${ofVoter}`,
     `update platform.account set subject_id = '${member(2).memberId}' where id = '${member(0).accountId}'`,
   ]) {
-    await onServer(place.url, change)
-    place.house.services.forget()
+    await onServer(testApp.url, change)
+    testApp.app.services.forget()
     expect(await member(0).refusal(putMyToken, another), change).toMatchObject({ code: 'TOKEN_TAKEN' })
   }
-  await onServer(place.url, `update platform.account set subject_id = '${member(0).memberId}' where id = '${member(0).accountId}'`)
-  place.house.services.forget()
+  await onServer(testApp.url, `update platform.account set subject_id = '${member(0).memberId}' where id = '${member(0).accountId}'`)
+  testApp.app.services.forget()
 })
 
 test('the box keeps no order: not of those who took a token, nor of tokens, nor of the first ballot', async () => {
   const params = await openRatings()
   const inReverse = members.map((_, n) => n).toSorted((a, b) => (member(a).memberId < member(b).memberId ? 1 : -1))
-  for (const n of inReverse) await vote(member(n), place.stranger, params, others(n))
-  const { keySealed } = await place.inside((ctx) =>
+  for (const n of inReverse) await vote(member(n), testApp.stranger, params, others(n))
+  const { keySealed } = await testApp.inside((ctx) =>
     ctx.get(sql<{ keySealed: Buffer }>`select key_sealed as "keySealed" from reviews.box where year = ${params.year}`),
   )
-  const content = new Keeper(place.house.services).read(params, keySealed)
+  const content = new Keeper(testApp.app.services).read(params, keySealed)
   const lists = [Object.keys(content?.voters ?? {}), content?.tokens ?? [], Object.keys(content?.votes ?? {})]
   expect(
     lists.map((list) => list.length),
@@ -298,8 +298,8 @@ test('the box keeps no order: not of those who took a token, nor of tokens, nor 
 
 test('more ballots than people who took a token are not counted', async () => {
   const params = await openRatings()
-  for (const n of enough) await vote(member(n), place.stranger, params, others(n))
-  await onServer(place.url, `delete from reviews.voter where year = '${params.year}' and member_id = '${member(0).memberId}'`)
+  for (const n of enough) await vote(member(n), testApp.stranger, params, others(n))
+  await onServer(testApp.url, `delete from reviews.voter where year = '${params.year}' and member_id = '${member(0).memberId}'`)
   await expect(count(params)).rejects.toThrow('BALLOTS_FORGED')
 })
 
@@ -307,30 +307,30 @@ test('more ballots than people who took a token are not counted', async () => {
 const enough = [0, 1, 2, 3, 4]
 
 const boxFiles = async ({ organisationId, year: of }: Ballot['params']) =>
-  (await readdir(place.dataDir, { recursive: true })).filter(
+  (await readdir(testApp.dataDir, { recursive: true })).filter(
     (name) => name.includes('yigongli-') && name.endsWith(`${organisationId}-${of}`),
   )
 
 /** Two minutes pass for what is in memory, and the first machine looks after it. */
 async function grow(): Promise<void> {
   const before = new Date(Date.now() - 120_000)
-  for (const name of await readdir(place.dataDir, { recursive: true }))
-    if (name.startsWith('yigongli-')) await utimes(join(place.dataDir, name), before, before)
-  await place.inside((ctx) => tidy(ctx, new Keeper(place.house.services)))
+  for (const name of await readdir(testApp.dataDir, { recursive: true }))
+    if (name.startsWith('yigongli-')) await utimes(join(testApp.dataDir, name), before, before)
+  await testApp.inside((ctx) => tidy(ctx, new Keeper(testApp.app.services)))
 }
 
 /** What is in the machine's memory is gone. */
 async function losePower(): Promise<void> {
-  for (const name of await readdir(place.dataDir))
-    if (name.startsWith('yigongli-')) await rm(join(place.dataDir, name), { recursive: true })
+  for (const name of await readdir(testApp.dataDir))
+    if (name.startsWith('yigongli-')) await rm(join(testApp.dataDir, name), { recursive: true })
 }
 
 /** Ten minutes in which no keeper of a box was heard of. */
 async function silence(): Promise<void> {
   for (let n = 0; n < 2; n += 1) {
-    await place.inside((ctx) =>
+    await testApp.inside((ctx) =>
       ctx.query(sql`update reviews.keeper set seen_at = seen_at - interval '10 minutes', doubted_at = doubted_at - interval '10 minutes'`),
     )
-    await transact(place.house.jobsPool, (ctx) => replaceLostBoxes(ctx))
+    await transact(testApp.app.jobsPool, (ctx) => replaceLostBoxes(ctx))
   }
 }

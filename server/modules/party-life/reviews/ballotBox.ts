@@ -6,7 +6,7 @@ import { compactDecrypt, importJWK } from 'jose'
 import type { z } from 'zod'
 import { BallotRows, scaleOf } from '#contract/party-life/ballots'
 import { grades } from '#contract/party-life/reviews'
-import { type Context, DomainError, sql, wrong } from '#platform'
+import { type Context, DomainError, sql, validationError } from '#platform'
 import { ballotsToCount } from '#rules'
 import { type Content, emptyContent, type Keeper } from './ballotStore.ts'
 import { noVotes, ofReview, type Stored, type Votes } from './read.ts'
@@ -118,7 +118,7 @@ export async function openBallot({ content }: Reached, sealed: string): Promise<
     const { plaintext } = await compactDecrypt(sealed, await importJWK(content.opens, 'ECDH-ES'))
     return BallotRows.parse(JSON.parse(new TextDecoder().decode(plaintext)))
   } catch {
-    throw wrong('BALLOT_INVALID', 'body.sealed', '这张票打不开，请重新投票。', 'This ballot cannot be opened; vote again.')
+    throw validationError('BALLOT_INVALID', 'body.sealed', '这张票打不开，请重新投票。', 'This ballot cannot be opened; vote again.')
   }
 }
 
@@ -131,11 +131,11 @@ export async function cast(
   rows: z.output<typeof BallotRows>,
 ): Promise<{ boxId: string; repeated: boolean }> {
   if (new Set(rows.map(({ memberId }) => memberId)).size < rows.length) {
-    throw wrong('BALLOT_INVALID', 'body.sealed', '每人只能评一次。', 'Each is rated once.')
+    throw validationError('BALLOT_INVALID', 'body.sealed', '每人只能评一次。', 'Each is rated once.')
   }
   const scale = scaleOf(review.year)
   if (rows.some(({ grade }) => !scale.includes(grade)))
-    throw wrong('BALLOT_INVALID', 'body.sealed', '没有这个等次。', 'There is no such grade.')
+    throw validationError('BALLOT_INVALID', 'body.sealed', '没有这个等次。', 'There is no such grade.')
   const { keySealed, content } = await reachBox(ctx, keeper, review)
   if (content.tokens.includes(input)) return { boxId: content.id, repeated: true }
   // Sums are on their way into the database: one ballot more would show as the difference.

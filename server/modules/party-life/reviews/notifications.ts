@@ -1,6 +1,6 @@
 /** What people are told of a review, each once. */
-import { whoElse } from '#modules/directory/organisations'
-import { accountsOf, type Context, type Node, takeBack, tell } from '#platform'
+import { listAlternateApprovers } from '#modules/directory/organisations'
+import { accountsOf, type Context, type Node, retractNotifications, notifyAll } from '#platform'
 
 const told = {
   opened: {
@@ -48,7 +48,7 @@ export async function tellReviewed(
     members.map(({ memberId }) => memberId),
   )
   const { title, body, href } = told[what]
-  await tell(ctx, accounts.values(), {
+  await notifyAll(ctx, accounts.values(), {
     kind: 'reviews.notice',
     title,
     body,
@@ -93,14 +93,14 @@ export async function tellOthers<Person extends { memberId: string; name: string
   lacks: (person: Person) => boolean,
 ): Promise<void> {
   const done = people.filter((person) => !lacks(person))
-  await takeBack(
+  await retractNotifications(
     ctx,
     done.map(({ memberId }) => toDoFor(what, memberId, year)),
   )
   const own = people.find(({ memberId }) => memberId === ctx.account.subjectId)
   if (own === undefined || done.includes(own)) return
   const { may, title, body, because } = toOthers[what]
-  await tell(ctx, await whoElse(ctx, branch, may, { subjects: [own.memberId] }), {
+  await notifyAll(ctx, await listAlternateApprovers(ctx, branch, may, { subjects: [own.memberId] }), {
     kind: `reviews.${what}`,
     title: title(own.name),
     body: body(branch.name),

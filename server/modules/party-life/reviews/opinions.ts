@@ -3,7 +3,19 @@ import type { amendReview, closeReview, putOpinion } from '#contract/party-life/
 import type { BodyOf } from '#contract/operation'
 import { grades } from '#contract/party-life/reviews'
 import { another } from '#modules/directory/organisations'
-import { type Context, DomainError, type Hands, holdersOf, insert, type Node, type Secrets, sql, takeBack, tell, wrong } from '#platform'
+import {
+  type Context,
+  DomainError,
+  type Contributors,
+  holdersOf,
+  insert,
+  type Node,
+  type Secrets,
+  sql,
+  retractNotifications,
+  notifyAll,
+  validationError,
+} from '#platform'
 import { dayOf } from '#rules'
 import { type Change, openOpinion } from './documents.ts'
 import { checkVersion } from './prepare.ts'
@@ -15,18 +27,18 @@ import { tellOthers, tellReviewed, toDoFor } from './notifications.ts'
 const listed = (names: readonly string[]) => names.join('、')
 
 /** Nobody writes their own grade and opinion, nor corrects them. */
-export const notOneself = (ctx: Context, branch: Node, memberId: string): Hands =>
+export const notOneself = (ctx: Context, branch: Node, memberId: string): Contributors =>
   another(ctx, branch, 'assess:member', { subjects: [memberId] })
 
 const lacks = ({ opinionSealed, probationary, grade }: StoredPerson) => opinionSealed === null || (!probationary && grade === null)
 
 /** The last opinion is written: the secretary can go on. One that is taken back takes this back too. */
 async function tellComplete(ctx: Context, branch: Node, { year }: Stored, people: readonly StoredPerson[]): Promise<void> {
-  if (people.some(lacks)) return takeBack(ctx, [toClose(branch, year)])
+  if (people.some(lacks)) return retractNotifications(ctx, [toClose(branch, year)])
   const secretaries = await holdersOf(ctx, branch.id, ['BRANCH_SECRETARY'])
   // Whoever writes the last one sees it before them.
   const waiting = secretaries.filter((accountId) => accountId !== ctx.account.id)
-  await tell(ctx, waiting, {
+  await notifyAll(ctx, waiting, {
     kind: 'reviews.toClose',
     title: { zh: `${year}年度的评定意见都写好了，请您结束评议`, en: `All opinions for ${year} are written: please close the review` },
     body: { zh: '结束以后，每个人都能看到自己的反馈意见书。', en: 'Then everybody can read their letter.' },
@@ -53,7 +65,7 @@ export async function opine(
   assertMay('opine', review.state)
   if (person.version !== version) throw new DomainError('STALE_VERSION')
   if (grade !== null && person.probationary) {
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.grade',
       '预备党员参加评议，但不评定等次，请留空。',
@@ -99,7 +111,7 @@ export async function close(ctx: Context, branch: Node, year: string, { version,
   await ctx.query(sql`
     update reviews.review set state = 'CLOSED', closed_on = ${dayOf(ctx.now)}, closed_by_name = ${ctx.account.name},
       over_reason = ${quota.met ? '' : overReason}, rule_version = ${quota.ruleVersion}, version = version + 1 where ${ofReview(review)}`)
-  await takeBack(ctx, [toClose(branch, year), ...people.map(({ memberId }) => toDoFor('toTally', memberId, year))])
+  await retractNotifications(ctx, [toClose(branch, year), ...people.map(({ memberId }) => toDoFor('toTally', memberId, year))])
   await tellReviewed(ctx, branch, year, people, 'closed')
   ctx.happened('reviews.review.closed', branch, branch.id, { data: { year } })
 }
@@ -128,7 +140,7 @@ export async function amend(
   })
   const grade = grades.find((one) => one === input.new)
   if (input.field === 'grade' && (grade === undefined || person.probationary)) {
-    throw wrong('INVALID', 'body.new', '等次只能是优秀、合格、基本合格、不合格。', `A grade is one of ${grades.join(', ')}.`)
+    throw validationError('INVALID', 'body.new', '等次只能是优秀、合格、基本合格、不合格。', `A grade is one of ${grades.join(', ')}.`)
   }
   const change: Change = {
     old: input.field === 'grade' ? (person.grade ?? '') : openOpinion(secrets, person),

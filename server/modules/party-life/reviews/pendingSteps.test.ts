@@ -10,30 +10,30 @@ import * as life from '#contract/party-life/anniversaries'
 import { listNotifications } from '#contract/portal/notifications'
 import * as reviews from '#contract/party-life/reviews'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { dayOf } from '#rules'
 import { vote } from '../../../test/voter.ts'
 
 const year = dayOf(new Date()).slice(0, 4)
 const branch = '甲村党支部'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let recorder: Person
 let member: Person
 let ids: string[]
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  ids = await place.addMembers(branch, 7)
+  testApp = await createTestApp()
+  ids = await testApp.addMembers(branch, 7)
   const [first = '', second = '', third = ''] = ids
-  secretary = await place.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: first })
-  recorder = await place.signIn('RECORDER', branch, { name: '白云芬', memberId: second })
-  member = await place.signIn('MEMBER', branch, { name: '盘文亮', memberId: third })
+  secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: first })
+  recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬', memberId: second })
+  member = await testApp.signIn('MEMBER', branch, { name: '盘文亮', memberId: third })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
-const at = <More extends object>(more: More) => ({ organisationId: place.node(branch).id, year, ...more })
+const at = <More extends object>(more: More) => ({ organisationId: testApp.node(branch).id, year, ...more })
 const see = () => secretary.call(reviews.getReview, { params: at({}) })
 const turnsOf = async (person: Person) => (await person.call(listMyTasks)).items.map(({ kind }) => kind.replace('reviews.', ''))
 const toldTo = async (person: Person, kind: string) =>
@@ -63,7 +63,7 @@ describe('whose turn it is', () => {
       const others = ids.filter((memberId) => memberId !== person.memberId)
       await vote(
         person,
-        place.stranger,
+        testApp.stranger,
         at({}),
         others.map((memberId) => ({ memberId, grade: 'QUALIFIED' as const })),
       )
@@ -114,7 +114,7 @@ describe('whose turn it is', () => {
 
   test('with the review closed nothing is asked any more, and the duty of the year is met', async () => {
     const owed = async () => {
-      await place.catchUp()
+      await testApp.catchUp()
       const { items } = await secretary.call(listDuties, {
         params: { organisationId: at({}).organisationId },
         query: { ruleId: 'LIFE-REVIEW' },

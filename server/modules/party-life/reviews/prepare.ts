@@ -3,7 +3,7 @@ import type { BodyOf } from '#contract/operation'
 import type { putPreparation } from '#contract/party-life/reviews'
 import { heldSegments } from '#modules/party-life/meetings'
 import { type RosterMember, rosterOf } from '#modules/directory/members'
-import { type Context, DomainError, type Node, put, sql, wrong } from '#platform'
+import { type Context, DomainError, type Node, put, sql, validationError } from '#platform'
 import { addMonths, dayOf } from '#rules'
 import { setUpBox } from './ballotBox.ts'
 import type { Keeper } from './ballotStore.ts'
@@ -25,7 +25,12 @@ export async function prepare(ctx: Context, branch: Node, year: string, { gather
     })
   }
   if (year > dayOf(ctx.now).slice(0, 4))
-    throw wrong('INVALID', 'path.year', '还没有到这一年，请选今年或以前。', 'That year has not come; choose this one or an earlier one.')
+    throw validationError(
+      'INVALID',
+      'path.year',
+      '还没有到这一年，请选今年或以前。',
+      'That year has not come; choose this one or an earlier one.',
+    )
   const before = await find(ctx, branch, year, true)
   if (before?.gatheringId === gatheringId) return
   if (before !== undefined) assertMay('prepare', before.state)
@@ -44,7 +49,7 @@ async function checkGathering(ctx: Context, branch: Node, year: string, gatherin
   const fits = held.some((one) => one.gatheringId === gatheringId && (one.kind === 'ORG_LIFE_MEETING' || one.kind === 'DEMOCRATIC_REVIEW'))
   if (fits) return
   const zh = `请选择本支部${year}年度已经确认记录的组织生活会或民主评议。`
-  throw wrong(
+  throw validationError(
     'INVALID',
     'body.gatheringId',
     zh,
@@ -76,7 +81,7 @@ export async function prepareStep(
   if ((before?.doneOn ?? null) === doneOn && (before?.note ?? '') === note) return
   assertMay('prepare', review.state)
   if (doneOn !== null && doneOn > dayOf(ctx.now))
-    throw wrong('INVALID', 'body.doneOn', '日期在将来，做完再记。', 'That day lies ahead; note it when it is done.')
+    throw validationError('INVALID', 'body.doneOn', '日期在将来，做完再记。', 'That day lies ahead; note it when it is done.')
   await ctx.query(sql`
     update reviews.review set preparation = preparation || ${JSON.stringify({ [step]: { doneOn, note } })}::jsonb, version = version + 1 where ${ofReview(review)}`)
   ctx.happened('reviews.review.prepared', branch, branch.id, { data: { year, step } })

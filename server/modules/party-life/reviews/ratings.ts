@@ -1,7 +1,7 @@
 /** The ratings: tallies of paper as they are entered, and the count, after which only numbers are left. */
 import type { closeRatings, putTallies } from '#contract/party-life/reviews'
 import type { BodyOf } from '#contract/operation'
-import { type Context, DomainError, type Node, sql, wrong } from '#platform'
+import { type Context, DomainError, type Node, sql, validationError } from '#platform'
 import { ballotsToCount, citationOf } from '#rules'
 import { canBeCounted, closeBox, destroyBox, findBox, type Reached, reachBox } from './ballotBox.ts'
 import type { Keeper } from './ballotStore.ts'
@@ -39,7 +39,7 @@ export async function enterTallies(
     const masses = sumOf(row.masses)
     if (masses > massVoters) {
       const zh = `${person.name}的群众测评票合计${masses}张，多于参加测评的${massVoters}人，请核对。`
-      throw wrong(
+      throw validationError(
         'VOTES_DO_NOT_ADD_UP',
         `body.rows.${n}.masses`,
         zh,
@@ -53,7 +53,12 @@ export async function enterTallies(
   )
   if (left !== undefined) {
     const zh = `${left.name}已有群众测评票${sumOf(left.masses ?? noVotes())}张，多于参加测评的${massVoters}人，请核对。`
-    throw wrong('VOTES_DO_NOT_ADD_UP', 'body.massVoters', zh, `${left.name} has more votes of the masses than ${massVoters} people.`)
+    throw validationError(
+      'VOTES_DO_NOT_ADD_UP',
+      'body.massVoters',
+      zh,
+      `${left.name} has more votes of the masses than ${massVoters} people.`,
+    )
   }
   await ctx.query(sql`
     update reviews.person p set paper = t.paper, masses = t.masses, version = version + 1
@@ -68,7 +73,7 @@ export async function enterTallies(
 /** Nobody writes their own votes, and once the sums of the phones are known the paper beside them stands. */
 function checkHand(ctx: Context, review: Stored, row: { paper: Votes }, person: StoredPerson, n: number): void {
   if (person.memberId === ctx.account.subjectId) {
-    throw wrong(
+    throw validationError(
       'SAME_PERSON',
       `body.rows.${n}.memberId`,
       '自己的票数由支部里的另一个人录入。',
@@ -77,7 +82,12 @@ function checkHand(ctx: Context, review: Stored, row: { paper: Votes }, person: 
   }
   if (review.state === 'OPINION' && review.ballots > 0 && !same(person.paper ?? noVotes(), row.paper)) {
     const zh = '手机票已经计出，纸质互评票不能再改。'
-    throw wrong('WRONG_STATE', `body.rows.${n}.paper`, zh, 'The ballots from phones are counted, so votes on paper no longer change.')
+    throw validationError(
+      'WRONG_STATE',
+      `body.rows.${n}.paper`,
+      zh,
+      'The ballots from phones are counted, so votes on paper no longer change.',
+    )
   }
 }
 
@@ -88,7 +98,7 @@ function checkHand(ctx: Context, review: Stored, row: { paper: Votes }, person: 
 function checkPapers(name: string, papers: number, most: number, path: string): void {
   if (papers <= most) return
   const zh = `${name}的纸质互评票合计${papers}张，多于还能投纸质票的${most}人，请核对纸质票（手机投过的不能再投纸质票）。`
-  throw wrong(
+  throw validationError(
     'VOTES_DO_NOT_ADD_UP',
     path,
     zh,

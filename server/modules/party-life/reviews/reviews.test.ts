@@ -16,7 +16,7 @@ import * as life from '#contract/party-life/anniversaries'
 import { getMyMember } from '#contract/directory/members'
 import { listMyTasks } from '#contract/portal/tasks'
 import * as talks from '#contract/party-life/talks'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { sql } from '#platform'
 import { addDays, dayOf } from '#rules'
@@ -29,7 +29,7 @@ const today = dayOf(new Date())
 const year = today.slice(0, 4)
 const branch = '甲村党支部'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let secretary: Person
 let recorder: Person
 let superior: Person
@@ -37,13 +37,13 @@ let members: Person[]
 let ids: string[]
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  ids = await place.addMembers(branch, 11)
-  secretary = await place.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: id(0) })
-  recorder = await place.signIn('RECORDER', branch, { name: '白云芬', memberId: id(1) })
-  superior = await place.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  testApp = await createTestApp()
+  ids = await testApp.addMembers(branch, 11)
+  secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: id(0) })
+  recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬', memberId: id(1) })
+  superior = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
   members = []
-  for (const memberId of ids) members.push(await place.signIn('MEMBER', branch, { name: `党员${memberId.slice(0, 4)}`, memberId }))
+  for (const memberId of ids) members.push(await testApp.signIn('MEMBER', branch, { name: `党员${memberId.slice(0, 4)}`, memberId }))
   const seat = (role: '书记' | '组织委员', memberId: string) => ({
     role,
     memberId,
@@ -52,17 +52,17 @@ beforeAll(async () => {
     until: null,
     source: 'ELECTED' as const,
   })
-  await place.inside(async (ctx) => {
+  await testApp.inside(async (ctx) => {
     await ctx.query(sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on, extended_to, seats)
-      values (${place.node(branch).id}, 1, '2024-01-01', '2029-01-01', null, '[]'::jsonb) on conflict do nothing`)
-    await setSeats(ctx, [{ organisationId: place.node(branch).id, seats: [seat('书记', id(0)), seat('组织委员', id(1))] }])
+      values (${testApp.node(branch).id}, 1, '2024-01-01', '2029-01-01', null, '[]'::jsonb) on conflict do nothing`)
+    await setSeats(ctx, [{ organisationId: testApp.node(branch).id, seats: [seat('书记', id(0)), seat('组织委员', id(1))] }])
   })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const id = (n: number): string => ids[n] ?? ''
-const member = (n: number): Person => members[n] ?? place.stranger
-const inBranch = <More extends object>(more: More) => ({ organisationId: place.node(branch).id, ...more })
+const member = (n: number): Person => members[n] ?? testApp.stranger
+const inBranch = <More extends object>(more: More) => ({ organisationId: testApp.node(branch).id, ...more })
 const at = <More extends object>(more: More) => inBranch({ year, ...more })
 const see = (by: Person = secretary) => by.call(reviews.getReview, { params: at({}) })
 const votes = (excellent: number, qualified: number) => ({
@@ -75,11 +75,11 @@ const votes = (excellent: number, qualified: number) => ({
 const cast = (n: number, grade: (typeof reviews.grades)[number] | null = 'QUALIFIED', by = member(n)) =>
   vote(
     by,
-    place.stranger,
+    testApp.stranger,
     at({}),
     ids.filter((_, other) => other !== n).map((memberId) => ({ memberId, grade })),
   )
-const rowsOf = (table: string) => place.inside((ctx) => ctx.query(sql<Record<string, unknown>>`select * from ${sql.table(table)}`))
+const rowsOf = (table: string) => testApp.inside((ctx) => ctx.query(sql<Record<string, unknown>>`select * from ${sql.table(table)}`))
 
 describe('a review', () => {
   test('is begun once, with the roster of the branch, and its preparation is what the rule asks', async () => {
@@ -94,8 +94,8 @@ describe('a review', () => {
     })
     expect(studied.preparation[0]).toMatchObject({ doneOn: today, note: '学党章' })
 
-    const township = { organisationId: place.node('甲镇党委').id, year }
-    const office = await place.signIn('BRANCH_SECRETARY', '甲镇党委')
+    const township = { organisationId: testApp.node('甲镇党委').id, year }
+    const office = await testApp.signIn('BRANCH_SECRETARY', '甲镇党委')
     expect(await office.refusal(reviews.putReview, { params: township, body: {} })).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
     const ahead = { ...at({}), year: String(Number(year) + 1) }
     expect(await secretary.refusal(reviews.putReview, { params: ahead, body: {} })).toMatchObject({
@@ -125,7 +125,7 @@ describe('a review', () => {
       mine: true,
     })
     expect((await see()).people.find(({ memberId }) => memberId === id(3))).toMatchObject({ assessed: true })
-    const stored = await place.inside((ctx) =>
+    const stored = await testApp.inside((ctx) =>
       ctx.query(sql<{ sealed: Buffer | null }>`select assessment_sealed as sealed from reviews.person`),
     )
     expect(stored.some(({ sealed }) => sealed?.includes(text))).toBe(false)
@@ -137,7 +137,7 @@ describe('a review', () => {
     // Acting as secretary one is still oneself; a blank ballot abstains.
     await cast(0, null, secretary)
     await expect(cast(0)).rejects.toThrow('TOKEN_TAKEN')
-    const guest = await place.signIn('MEMBER', '乙村党支部', { memberId: randomUUID() })
+    const guest = await testApp.signIn('MEMBER', '乙村党支部', { memberId: randomUUID() })
     await expect(cast(4, 'EXCELLENT', guest)).rejects.toThrow('404')
     const shown = await see()
     expect(shown).toMatchObject({ tokens: 2, ballots: 2 })
@@ -229,7 +229,7 @@ describe('a review', () => {
     expect(await recorder.refusal(reviews.openPapers, { ...open, purpose: '看看' })).toMatchObject({ status: 403 })
     const papers = await secretary.call(reviews.openPapers, { ...open, purpose: '打印反馈意见书' })
     expect(papers).toMatchObject({ assessment: '护边没有缺过班，不足是学习不够。', opinion: '能履行党员义务。', letter: { year } })
-    const looked = await place.inside((ctx) =>
+    const looked = await testApp.inside((ctx) =>
       ctx.query(sql<{ purpose: string | null }>`
       select purpose from platform.audit where operation = 'reviews.openPapers' and subject_id = ${id(3)}`),
     )
@@ -284,7 +284,7 @@ test('a promise is open to the branch, followed, and closed with a sentence; nob
     ['白云芬', '十月去了两次'],
     [`党员${id(2).slice(0, 4)}`, '全年巡护二十五次'],
   ])
-  const stranger = await place.signIn('MEMBER', '乙村党支部')
+  const stranger = await testApp.signIn('MEMBER', '乙村党支部')
   expect(await stranger.refusal(cases.listCases, { params: inBranch({}), query: { procedure: 'promise' } })).toMatchObject({ status: 404 })
 })
 
@@ -375,8 +375,8 @@ test('a political birthday is the day of joining; an oath is noted on a gatherin
 
 test('grade and letter go along with a member, also when they move a second time', async () => {
   const hand = async (role: 'COMMITTEE_ADMIN' | 'BRANCH_SECRETARY', name: string) => ({
-    who: await place.signIn(role, name),
-    at: place.node(name),
+    who: await testApp.signIn(role, name),
+    at: testApp.node(name),
   })
   const [here, there] = [await hand('COMMITTEE_ADMIN', '甲镇党委'), await hand('COMMITTEE_ADMIN', '乙镇党委')]
   const [first, second] = [await hand('BRANCH_SECRETARY', branch), await hand('BRANCH_SECRETARY', '丙村党支部')]

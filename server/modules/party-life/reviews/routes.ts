@@ -3,7 +3,17 @@ import * as contract from '#contract/party-life/reviews'
 import * as life from '#contract/party-life/anniversaries'
 import * as talks from '#contract/party-life/talks'
 import { findNode } from '#modules/directory/organisations'
-import { type Context, handle, handleGuarded, type Handled, handleInSteps, handleReading, type Node, type Services, wrong } from '#platform'
+import {
+  type Context,
+  handle,
+  handleGuarded,
+  type RouteHandler,
+  handleInSteps,
+  handleReading,
+  type Node,
+  type Services,
+  validationError,
+} from '#platform'
 import { cast, openBallot, reachBox, seedOf } from './ballotBox.ts'
 import { Keeper } from './ballotStore.ts'
 import { myLetters, myLife, self } from './mine.ts'
@@ -16,14 +26,14 @@ import { get, list } from './serialize.ts'
 import { listTalks, putTalk, removeTalk } from './talks.ts'
 import { takeToken, Tokens } from './tokens.ts'
 
-export const routes = (services: Services): Handled[] => {
+export const routes = (services: Services): RouteHandler[] => {
   const keeper = new Keeper(services)
   const tokens = new Tokens()
   return [...running(services, keeper), ...together(services), ...own(services, keeper, tokens), ...nameless(services, keeper, tokens)]
 }
 
 /** The review, as those who run it do it. */
-function running({ secrets }: Services, keeper: Keeper): Handled[] {
+function running({ secrets }: Services, keeper: Keeper): RouteHandler[] {
   /** Does a step and answers with the review as it then stands. */
   const then = async (ctx: Context, node: Node, year: string, step: Promise<void>) => {
     await step
@@ -57,7 +67,7 @@ function running({ secrets }: Services, keeper: Keeper): Handled[] {
 }
 
 /** Talks and party days of a branch. */
-const together = (services: Services): Handled[] => [
+const together = (services: Services): RouteHandler[] => [
   handleReading(talks.listTalks, services, (ctx, { node, query }) => listTalks(ctx, node, query.year)),
   handle(talks.putTalk, (ctx, { node, params, body }) => putTalk(ctx, node, params.talkId, body)),
   handle(talks.removeTalk, async (ctx, { node, params }) => {
@@ -69,7 +79,7 @@ const together = (services: Services): Handled[] => [
 ]
 
 /** What each does for themselves, in whatever post. */
-function own({ secrets }: Services, keeper: Keeper, tokens: Tokens): Handled[] {
+function own({ secrets }: Services, keeper: Keeper, tokens: Tokens): RouteHandler[] {
   return [
     handle(life.getMyLife, (ctx) => myLife(ctx, secrets)),
     handle(contract.putMyAssessment, async (ctx, { params, body }) => {
@@ -110,7 +120,7 @@ function own({ secrets }: Services, keeper: Keeper, tokens: Tokens): Handled[] {
 const arithmetic = { atOnce: 4, mostWaiting: 2000 }
 
 /** What anybody may do who has a token. Nothing here writes an event or an audit row, and nobody may say who they are. */
-function nameless({ hierarchy }: Services, keeper: Keeper, tokens: Tokens): Handled[] {
+function nameless({ hierarchy }: Services, keeper: Keeper, tokens: Tokens): RouteHandler[] {
   const reviewOf = async (ctx: Context, { organisationId, year }: { organisationId: string; year: string }) => {
     const branch = await hierarchy.find(ctx, organisationId)
     return { county: branch?.county ?? '', organisationId: branch?.id ?? organisationId, year }
@@ -139,7 +149,7 @@ function nameless({ hierarchy }: Services, keeper: Keeper, tokens: Tokens): Hand
 }
 
 const named = () =>
-  wrong(
+  validationError(
     'BALLOT_INVALID',
     'body.token',
     '选票不能带着登录身份投，请不带 Cookie 发送。',

@@ -12,7 +12,7 @@ import pg from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getMyLife } from '#contract/party-life/anniversaries'
 import * as reviews from '#contract/party-life/reviews'
-import { copyDatabase, databaseUrl, onServer, openTestHouse, type OpenTestHouse, type Person, type Planted } from '#test-app'
+import { copyDatabase, databaseUrl, onServer, createTestApp, type TestApp, type Person, type TestOrganisation } from '#test-app'
 import { dayOf } from '#rules'
 import { rob } from '../../../test/ballotAnonymity.ts'
 import { vote } from '../../../test/voter.ts'
@@ -22,11 +22,16 @@ const membersOfEach = 25
 const votes = branches.length * membersOfEach
 const most = 5 * Math.sqrt(votes / 4)
 const year = dayOf(new Date()).slice(0, 4)
-const at = (name: string, kind: Planted['kind'], above: string | null): Planted => ({ name, kind, above, county: '532530' })
+const at = (name: string, kind: TestOrganisation['kind'], above: string | null): TestOrganisation => ({
+  name,
+  kind,
+  above,
+  county: '532530',
+})
 
 const written: string[] = []
 const copies = [1, 2].map(() => `copy_${randomBytes(6).toString('hex')}`)
-let place: OpenTestHouse
+let testApp: TestApp
 /** As long as it is connected the server keeps its log from `since` on. */
 let watcher: pg.Client
 let since: string
@@ -37,16 +42,16 @@ beforeAll(async () => {
     at('镇党委', 'GRASSROOTS_COMMITTEE', '县委'),
     ...branches.map((name) => at(name, 'BRANCH', '镇党委')),
   ]
-  place = await openTestHouse(tree, { logLevel: 'debug', logTo: { write: (line) => void written.push(line) } })
-  watcher = new pg.Client({ connectionString: databaseUrl(place.url, 'postgres') })
+  testApp = await createTestApp(tree, { logLevel: 'debug', logTo: { write: (line) => void written.push(line) } })
+  watcher = new pg.Client({ connectionString: databaseUrl(testApp.url, 'postgres') })
   await watcher.connect()
   const { rows } = await watcher.query<{ lsn: string }>(`select lsn from pg_create_physical_replication_slot('${copies[0]}', true, true)`)
   since = rows[0]?.lsn ?? ''
 })
 afterAll(async () => {
   await watcher.end()
-  for (const name of copies) await onServer(databaseUrl(place.url, 'postgres'), `drop database if exists ${name} with (force)`)
-  await place.close()
+  for (const name of copies) await onServer(databaseUrl(testApp.url, 'postgres'), `drop database if exists ${name} with (force)`)
+  await testApp.close()
 })
 
 /** In random order. */
@@ -58,17 +63,17 @@ const shuffled = <T>(list: readonly T[]): T[] =>
 
 /** The database as it is now; who was sent away for it is back. */
 async function copy(name: string): Promise<string> {
-  const url = await copyDatabase(place.url, name)
-  await expect.poll(async () => (await place.house.app.inject('/ready')).statusCode).toBe(200)
+  const url = await copyDatabase(testApp.url, name)
+  await expect.poll(async () => (await testApp.app.http.inject('/ready')).statusCode).toBe(200)
   return url
 }
 
 /** A branch whose ratings are open. */
 async function openBranch(name: string) {
-  const params = { organisationId: place.node(name).id, year }
+  const params = { organisationId: testApp.node(name).id, year }
   const members: Person[] = []
-  for (const memberId of await place.addMembers(name, membersOfEach)) members.push(await place.signIn('MEMBER', name, { memberId }))
-  const secretary = await place.signIn('BRANCH_SECRETARY', name)
+  for (const memberId of await testApp.addMembers(name, membersOfEach)) members.push(await testApp.signIn('MEMBER', name, { memberId }))
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', name)
   const { version } = await secretary.call(reviews.putReview, { params, body: {} })
   await secretary.call(reviews.openRatings, { params, body: { version } })
   return { params, members, secretary }
@@ -85,7 +90,7 @@ test('a thief who holds everything guesses no better than chance', { timeout: 60
     const { review } = await member.call(getMyLife)
     await member.call(reviews.putMyAssessment, { params: { year }, body: { text: '护边没有缺过班。', ownGrade: 'QUALIFIED' } })
     const grade = truth.get(member.memberId) ?? null
-    await vote(member, place.stranger, params, review?.others.map(({ memberId }) => ({ memberId, grade })) ?? [])
+    await vote(member, testApp.stranger, params, review?.others.map(({ memberId }) => ({ memberId, grade })) ?? [])
   }
   for (const { params, secretary } of open) {
     const { version, ballots } = await secretary.call(reviews.getReview, { params })
@@ -96,9 +101,9 @@ test('a thief who holds everything guesses no better than chance', { timeout: 60
 
   const { guesses, opened } = await rob({
     copies: urls,
-    server: { url: databaseUrl(place.url, 'postgres'), since, database: new URL(place.url).pathname.slice(1) },
+    server: { url: databaseUrl(testApp.url, 'postgres'), since, database: new URL(testApp.url).pathname.slice(1) },
     log: written.join(''),
-    keys: place.house.services.secrets,
+    keys: testApp.app.services.secrets,
     branches: open.map(({ members }) => members.map(({ memberId }) => memberId)),
     grades: [
       ['EXCELLENT', 0],

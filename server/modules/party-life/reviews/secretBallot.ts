@@ -1,5 +1,5 @@
 /** The secret ballot for later modules. They say who may vote; tokens, box and count are those of a review (docs/adr/0018-ballots.md). */
-import { type Context, type Services, sql, type Within } from '#platform'
+import { type Context, type Services, sql, type RunInTransaction } from '#platform'
 import { canBeCounted, closeBox, destroyBox, findBox, noteVoter, reachBox, seedOf, setUpBox } from './ballotBox.ts'
 import { Keeper } from './ballotStore.ts'
 import { amiss, tooFew } from './ratings.ts'
@@ -40,7 +40,7 @@ export class Boxes {
    * @param voter refuses who may not vote, and says the box; with the id of the box it writes down that they took theirs
    * @throws DomainError TOKEN_TAKEN, NOT_FOUND, BOX_ELSEWHERE
    */
-  async giveToken(within: Within, blinded: Buffer, voter: (ctx: Context, boxId?: string) => Promise<Box>) {
+  async giveToken(within: RunInTransaction, blinded: Buffer, voter: (ctx: Context, boxId?: string) => Promise<Box>) {
     const take = (record: boolean) => async (ctx: Context) => {
       const box = await voter(ctx)
       const reached = await reachBox(ctx, this.#keeper, box)

@@ -4,8 +4,8 @@ import { preparations, Review } from '#contract/party-life/reviews'
 import { holds } from '#contract/roles'
 import { reviewMay } from '#contract/steps'
 import { aboutGatherings } from '#modules/party-life/meetings'
-import { type Context, type Node, type Sentence, sql } from '#platform'
-import { gradeIsNoDecision, preparationSteps, type When } from '#rules'
+import { type Context, type Node, type LocalizedText, sql } from '#platform'
+import { gradeIsNoDecision, preparationSteps, type RuleContext } from '#rules'
 import { countBallots } from './ballotBox.ts'
 import type { Keeper } from './ballotStore.ts'
 import { ofReview, peersOf, peopleOf, quotaOf, type Step, type Stored, type StoredPerson, stored } from './read.ts'
@@ -67,13 +67,13 @@ async function lackingIn(
   branch: Node,
   { year, state, preparation }: Stored,
   people: readonly StoredPerson[],
-): Promise<Sentence[]> {
+): Promise<LocalizedText[]> {
   const isDone = (step: Step) => typeof preparation[step]?.doneOn === 'string'
   const { asked } = isDone('TALKS') ? await listTalks(ctx, branch, year) : { asked: [] }
   const untallied = people.filter(({ paper }) => paper === null)
   const unwritten = people.filter(({ assessmentSealed }) => assessmentSealed === null).length
   const left = stepsOf({ on: `${year}-01-01`, at: branch.county }).filter((step) => !isDone(step))
-  const say = (isSo: boolean, zh: string, en: string): Sentence[] => (isSo ? [{ zh, en }] : [])
+  const say = (isSo: boolean, zh: string, en: string): LocalizedText[] => (isSo ? [{ zh, en }] : [])
   const names = untallied.map(({ name }) => name)
   return [
     ...asked.flatMap(({ met, sentence }) => (met ? [] : [sentence])),
@@ -92,7 +92,7 @@ async function lackingIn(
 }
 
 const known: readonly Step[] = Review.shape.preparation.element.shape.step.options
-const stepsOf = (when: When): Step[] => preparationSteps(when).flatMap((step) => known.filter((one) => one === step))
+const stepsOf = (when: RuleContext): Step[] => preparationSteps(when).flatMap((step) => known.filter((one) => one === step))
 
 export async function list(ctx: Context, branch: Node) {
   return {

@@ -1,5 +1,10 @@
 /** What every step of this module does alike. */
-import { wrong } from '#platform'
+import { validationError } from '#platform'
 
 export const notOnRoster = (path: string) =>
-  wrong('NOT_ON_ROSTER', path, '这不是本支部的党员，请从名单中选择。', 'This is not a member of the branch; choose one from the list.')
+  validationError(
+    'NOT_ON_ROSTER',
+    path,
+    '这不是本支部的党员，请从名单中选择。',
+    'This is not a member of the branch; choose one from the list.',
+  )

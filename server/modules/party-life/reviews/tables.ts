@@ -1,7 +1,7 @@
 import { amendedFields, grades, reviewStates } from '#contract/party-life/reviews'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   {
     table: 'reviews.review',
     placement: 'distributed',

@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { Talk } from '#contract/party-life/talks'
 import { rosterOf } from '#modules/directory/members'
 import { seatsOf } from '#modules/directory/organisations'
-import { type Context, DomainError, insert, type Node, sql, wrong } from '#platform'
+import { type Context, DomainError, insert, type Node, sql, validationError } from '#platform'
 import { dayOf, talksAsked } from '#rules'
 import { notOnRoster } from './steps.ts'
 
@@ -55,9 +55,14 @@ export async function putTalk(
     if (known.day === talk.day && known.memberId === one && known.otherMemberId === other) return known
     throw new DomainError('ID_TAKEN')
   }
-  if (one === other) throw wrong('SAME_PERSON', 'body.otherMemberId', '请选另一个人。', 'Choose another person.')
+  if (one === other) throw validationError('SAME_PERSON', 'body.otherMemberId', '请选另一个人。', 'Choose another person.')
   if (talk.day > dayOf(ctx.now))
-    throw wrong('TIMES_IMPOSSIBLE', 'body.day', '日期在将来，谈过再记。', 'That day lies ahead; note a talk when it has taken place.')
+    throw validationError(
+      'TIMES_IMPOSSIBLE',
+      'body.day',
+      '日期在将来，谈过再记。',
+      'That day lies ahead; note a talk when it has taken place.',
+    )
   const members = await rosterOf(ctx, branch)
   const nameOf = (memberId: string) => members.find((member) => member.memberId === memberId)?.name
   const [name, otherName] = [nameOf(one), nameOf(other)]

@@ -1,10 +1,10 @@
 /** What a review waits for, as 今天 asks it. */
-import { fewNames, type Context, type Sentence, type Task } from '#platform'
+import { fewNames, type Context, type LocalizedText, type Task } from '#platform'
 import { myTurns, type Turn } from './pendingSteps.ts'
 
 type Words = Pick<Task, 'title' | 'note' | 'act' | 'href'>
 
-const words: Record<Turn['turn'], (turn: { year: string; names: Sentence; organisationId: string }) => Words> = {
+const words: Record<Turn['turn'], (turn: { year: string; names: LocalizedText; organisationId: string }) => Words> = {
   ASSESS: ({ year }) => ({
     title: { zh: `写${year}年度个人自评`, en: `Write about yourself for ${year}` },
     note: {

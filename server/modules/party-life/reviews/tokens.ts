@@ -5,7 +5,7 @@
 import { timingSafeEqual } from 'node:crypto'
 import { aboutReview, type putBallot } from '#contract/party-life/ballots'
 import type { BodyOf } from '#contract/operation'
-import { type Context, DomainError, type Node, sql, Thread, wrong } from '#platform'
+import { type Context, DomainError, type Node, sql, WorkerThread, validationError } from '#platform'
 import type { Answer, Question } from './blindSignature.worker.ts'
 import { noteVoter, reachBox, seedOf } from './ballotBox.ts'
 import type { Keeper } from './ballotStore.ts'
@@ -23,7 +23,7 @@ const outputBytes = 32
 
 /** Makes and checks tokens. `seed` is of the box (ballotStore.ts): whoever has it makes tokens, so it never leaves the memory of the machine. */
 export class Tokens {
-  readonly #thread = new Thread<Question, Answer>(new URL('./blindSignature.worker.ts', import.meta.url), 'a token')
+  readonly #thread = new WorkerThread<Question, Answer>(new URL('./blindSignature.worker.ts', import.meta.url), 'a token')
   readonly #publicKeys = new Map<string, string>()
 
   /** The same for everybody, base64url; asked for by each phone and made once. */
@@ -41,14 +41,14 @@ export class Tokens {
   async check(seed: Uint8Array, review: Of, { input, output }: Token): Promise<void> {
     const right = (await this.#thread.ask({ seed, about: aboutReview(review), input: Buffer.from(input, 'base64url') })) as Uint8Array
     if (timingSafeEqual(right.subarray(0, outputBytes), Buffer.from(output, 'base64url'))) return
-    throw wrong('BALLOT_INVALID', 'body.token', '这张投票凭证不是本次评议的。', 'This token was not made for this review.')
+    throw validationError('BALLOT_INVALID', 'body.token', '这张投票凭证不是本次评议的。', 'This token was not made for this review.')
   }
 
   /** @throws DomainError INVALID */
   async evaluate(seed: Uint8Array, review: Of, blinded: Buffer): Promise<{ evaluated: string; proof: string }> {
     const given = await this.#thread.ask({ seed, about: aboutReview(review), blinded })
     if (given === undefined || !('proof' in given))
-      throw wrong('INVALID', 'body.blinded', '不是这条曲线上的点。', 'This is no element of the group.')
+      throw validationError('INVALID', 'body.blinded', '不是这条曲线上的点。', 'This is no element of the group.')
     return { evaluated: Buffer.from(given.evaluated).toString('base64url'), proof: Buffer.from(given.proof).toString('base64url') }
   }
 }

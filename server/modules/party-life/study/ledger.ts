@@ -6,7 +6,7 @@ import { aboutGatherings } from '#modules/party-life/meetings'
 import { rosterOf } from '#modules/directory/members'
 import { findTerm } from '#modules/directory/organisations'
 import { type Context, type Node, type Services, sql } from '#platform'
-import { dayOf, everywhere, learningOf } from '#rules'
+import { dayOf, nationalDefault, learningOf } from '#rules'
 import { trainedOf } from './trained.ts'
 
 interface Row {
@@ -45,7 +45,7 @@ export async function myLedger(ctx: Context, services: Pick<Services, 'secrets'>
       : await ctx.query(sql<Row>`
     select ${columns} from study.learned l where l.member_id = ${memberId} and ${within(year)} order by l.held_on desc, l.gathering_id`)
   const leads = home !== undefined && memberId !== null && (await leadersOf(ctx, home.id, year)).has(memberId)
-  const at = home?.county ?? everywhere.at
+  const at = home?.county ?? nationalDefault.at
   const classes = memberId === null ? [] : await trainedOf(ctx, services, [memberId], year, at)
   const learning = learningOf([...rows, ...classes], leads, year, dayOf(ctx.now), at)
   return {

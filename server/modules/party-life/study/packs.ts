@@ -3,10 +3,10 @@ import type { z } from 'zod'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import type { listPacks, Pack, Part, putPack } from '#contract/party-life/study'
-import { namesOf, superiorsOf, trailOf } from '#modules/directory/organisations'
+import { namesOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import {
-  cannot,
-  comesAfter,
+  domainError,
+  afterCursor,
   type Context,
   DomainError,
   hashOf,
@@ -16,9 +16,9 @@ import {
   type RawBuilder,
   save,
   Scope,
-  sentAgain,
+  checkIdempotency,
   sql,
-  inTurn,
+  advisoryLock,
 } from '#platform'
 import { dayOf } from '#rules'
 import { partsFrom } from './parts.ts'
@@ -51,7 +51,7 @@ const standsAt = (ctx: Context): Node | undefined =>
 async function listWhere(ctx: Context, where: RawBuilder<unknown>, { cursor, limit }: QueryOf<typeof listPacks>) {
   const rows = await ctx.query(sql<Stored & { key: string }>`
     select ${columns}, ${keyOfMoment(sql`p.published_at`)} as key from study.pack p
-    where ${where} and ${comesAfter(cursor, { at: sql`p.published_at`, id: sql`p.id` })}
+    where ${where} and ${afterCursor(cursor, { at: sql`p.published_at`, id: sql`p.id` })}
     order by p.published_at desc, p.id desc limit ${limit + 1}`)
   const { items, next } = pageOf(rows, limit)
   return { items: (await shown(ctx, items)).map(({ parts: _parts, ...row }) => row), next }
@@ -66,7 +66,7 @@ export async function listOffered(ctx: Context, query: QueryOf<typeof listPacks>
 
 /** SQL: published by this organisation or one of its superiors. */
 async function byThoseAbove(ctx: Context, node: Node): Promise<RawBuilder<unknown>> {
-  const publishers = [...trailOf(node.path, await superiorsOf(ctx, [node.path])), node]
+  const publishers = [...ancestorsOf(node.path, await superiorsOf(ctx, [node.path])), node]
   return sql`p.county = any(${[...new Set(publishers.map(({ county }) => county))]}::text[])
     and p.organisation_id = any(${publishers.map(({ id }) => id)}::uuid[])`
 }
@@ -119,7 +119,7 @@ const ownPack = (ctx: Context, node: Node, id: string) =>
  */
 async function refuseTaken(ctx: Context, county: string, id: string): Promise<void> {
   const [, taken] = await Promise.all([
-    inTurn(ctx, `study.pack ${id}`),
+    advisoryLock(ctx, `study.pack ${id}`),
     ctx.find(sql`select from study.pack where id = ${id} and county <> ${county}`),
   ])
   if (taken !== undefined) throw new DomainError('ID_TAKEN')
@@ -133,7 +133,7 @@ export async function publish(ctx: Context, node: Node, id: string, input: PackI
   const { version, ...content } = input
   const contentHash = hashOf([node.id, content])
   const before = await ownPack(ctx, node, id)
-  if (sentAgain(before, { organisationId: node.id }, { contentHash }, version) !== undefined) return getPack(ctx, id)
+  if (checkIdempotency(before, { organisationId: node.id }, { contentHash }, version) !== undefined) return getPack(ctx, id)
   if (before !== undefined && before.withdrawnAt !== null) throw withdrawnAlready()
   if (before === undefined) await refuseTaken(ctx, node.county, id)
   const parts = await partsFrom(ctx, input.parts, before?.parts ?? [])
@@ -144,7 +144,7 @@ export async function publish(ctx: Context, node: Node, id: string, input: PackI
 }
 
 const withdrawnAlready = () =>
-  cannot(
+  domainError(
     'WRONG_STATE',
     '这个学习包已经撤回，不能再改；请另发一个新的。',
     'This pack has been withdrawn and cannot be changed; publish a new one.',

@@ -4,16 +4,16 @@ import type { BodyOf, QueryOf } from '#contract/operation'
 import type { askQuestion, listQuestions, Question } from '#contract/party-life/study'
 import {
   accountsOf,
-  comesAfter,
+  afterCursor,
   type Context,
   DomainError,
   holdersOf,
   keyOfMoment,
   type Node,
   pageOf,
-  sentAgain,
+  checkIdempotency,
   sql,
-  tell,
+  notifyAll,
 } from '#platform'
 import { titlesOf } from './packs.ts'
 
@@ -37,7 +37,7 @@ export async function ask(ctx: Context, node: Node, id: string, input: BodyOf<ty
   const memberId = ctx.account.subjectId
   if (memberId === null) throw new DomainError('NOT_FOUND')
   const before = await find(ctx, node, id)
-  const known = sentAgain(before, { memberId, organisationId: node.id }, { text: input.text, packId: input.packId })
+  const known = checkIdempotency(before, { memberId, organisationId: node.id }, { text: input.text, packId: input.packId })
   if (known !== undefined) return present(known)
   const about = input.packId === null ? '' : ((await titlesOf(ctx, node, [input.packId])).get(input.packId) ?? '')
   const asked = await ctx.get(sql<Shown>`
@@ -45,7 +45,7 @@ export async function ask(ctx: Context, node: Node, id: string, input: BodyOf<ty
     values (${node.county}, ${id}, ${node.id}, ${node.path}, ${memberId}, ${ctx.account.name}, ${input.packId}, ${about}, ${input.text}) returning ${columns}`)
   ctx.happened('study.question.asked', node, id)
   const officers = await holdersOf(ctx, node.id, ['BRANCH_SECRETARY', 'RECORDER'])
-  await tell(ctx, officers, {
+  await notifyAll(ctx, officers, {
     kind: 'study.question',
     title: { zh: `${ctx.account.name}向支部提了一个问题`, en: `${ctx.account.name} asks the branch` },
     body: { zh: input.text, en: input.text },
@@ -67,7 +67,7 @@ export async function answer(ctx: Context, node: Node, id: string, text: string)
   ctx.happened('study.question.answered', node, id)
   const accountId = (await accountsOf(ctx, [before.memberId])).get(before.memberId)
   if (accountId !== undefined) {
-    await tell(ctx, [accountId], {
+    await notifyAll(ctx, [accountId], {
       kind: 'study.answer',
       title: { zh: '支部回答了您的问题', en: 'The branch has answered your question' },
       body: { zh: text, en: text },
@@ -84,7 +84,7 @@ export async function listAsked(ctx: Context, node: Node, { cursor, limit }: Que
   const rows = await ctx.query(sql<Shown & { key: string }>`
     select ${columns}, ${keyOfMoment(sql`q.asked_at`)} as key from study.question q
     where q.county = ${node.county} and q.organisation_id = ${node.id}
-      and ${comesAfter(cursor, { at: sql`q.asked_at`, id: sql`q.id` })}
+      and ${afterCursor(cursor, { at: sql`q.asked_at`, id: sql`q.id` })}
     order by q.asked_at desc, q.id desc limit ${limit + 1}`)
   const page = pageOf(rows, limit)
   ctx.audit({ operation: 'study.listQuestions', county: node.county, subjectId: node.id, rows: page.items.length })

@@ -1,12 +1,12 @@
 import * as contract from '#contract/party-life/study'
-import { handle, type Handled, type Services } from '#platform'
+import { handle, type RouteHandler, type Services } from '#platform'
 import { planOf, setPlan } from './collective.ts'
 import { ledgersOf, myLedger, yearOf } from './ledger.ts'
 import { fileOfPart, getPack, listOffered, listPublished, publish, withdraw } from './packs.ts'
 import { answer, ask, listAsked, listMine } from './questions.ts'
 import { reachOf } from './audience.ts'
 
-export function routes(services: Services): Handled[] {
+export function routes(services: Services): RouteHandler[] {
   return [
     handle(contract.listPacks, (ctx, { query }) => listOffered(ctx, query)),
     handle(contract.getPack, (ctx, { params }) => getPack(ctx, params.packId)),

@@ -7,37 +7,37 @@ import * as attendance from '#contract/party-life/attendance'
 import * as members from '#contract/directory/members'
 import type { BodyIn } from '#contract/operation'
 import * as study from '#contract/party-life/study'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { rebuild } from '#platform'
 import { beginThemeDay, holdThemeDay } from '../../../test/gathering.ts'
 import { tone } from '../../../test/sound.ts'
 import { followGatherings } from './learned.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let town: Person
 let secretary: Person
 let recorder: Person
 let member: Person
 let memberIds: string[]
-const branch = () => home.node('甲村党支部')
+const branch = () => testApp.node('甲村党支部')
 const branchParams = () => ({ organisationId: branch().id })
 
 beforeAll(async () => {
-  home = await openTestHouse()
-  memberIds = await home.addMembers('甲村党支部', 5)
-  town = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
-  secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部')
-  recorder = await home.signIn('RECORDER', '甲村党支部')
-  member = await home.signIn('MEMBER', '甲村党支部', { memberId: memberIds[0] ?? '' })
+  testApp = await createTestApp()
+  memberIds = await testApp.addMembers('甲村党支部', 5)
+  town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
+  recorder = await testApp.signIn('RECORDER', '甲村党支部')
+  member = await testApp.signIn('MEMBER', '甲村党支部', { memberId: memberIds[0] ?? '' })
 })
 
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 const article = (text = '第一段。') => ({ id: randomUUID(), kind: 'ARTICLE' as const, title: '读一读', text })
 const sound = tone(5000)
 
 async function publish(body: Partial<BodyIn<typeof study.putPack>> = {}, by = town, organisation = '甲镇党委') {
-  const params = { organisationId: home.node(organisation).id, packId: randomUUID() }
+  const params = { organisationId: testApp.node(organisation).id, packId: randomUUID() }
   return by.call(study.putPack, { params, body: { title: '守边护林', minutes: 30, parts: [article()], ...body } })
 }
 
@@ -54,17 +54,17 @@ describe('a pack', () => {
     const pack = await publish({ title: '只给甲镇', parts: [article('一二三')] })
     expect(pack).toMatchObject({ bytes: 9, kinds: ['ARTICLE'], organisationName: '甲镇党委' })
     expect(await offered(member)).toContain('只给甲镇')
-    expect(await offered(await home.signIn('MEMBER', '丙村党支部'))).not.toContain('只给甲镇')
-    const elsewhere = await home.signIn('COMMITTEE_ADMIN', '乙镇党委')
+    expect(await offered(await testApp.signIn('MEMBER', '丙村党支部'))).not.toContain('只给甲镇')
+    const elsewhere = await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委')
     expect(await elsewhere.refusal(study.getPack, { params: { packId: pack.id } })).toMatchObject({ status: 404 })
-    expect(await (await home.signIn('SYSTEM_ADMIN', '甲镇党委')).call(study.listPacks, {})).toEqual({ items: [], next: null })
+    expect(await (await testApp.signIn('SYSTEM_ADMIN', '甲镇党委')).call(study.listPacks, {})).toEqual({ items: [], next: null })
   })
 
   // Was: a town published under the id of a pack of the province, and its members got either.
   test('of the province is not published over by a town', async () => {
-    const { id: packId } = await publish({ title: '全省学' }, await home.signIn('ORG_DEPARTMENT', '省委'), '省委')
+    const { id: packId } = await publish({ title: '全省学' }, await testApp.signIn('ORG_DEPARTMENT', '省委'), '省委')
     const over = {
-      params: { organisationId: home.node('甲镇党委').id, packId },
+      params: { organisationId: testApp.node('甲镇党委').id, packId },
       body: { title: '镇里的', minutes: 30, parts: [article()] },
     }
     expect(await town.refusal(study.putPack, over)).toMatchObject({ status: 409, code: 'ID_TAKEN' })
@@ -72,7 +72,7 @@ describe('a pack', () => {
   })
 
   test('sent twice is the same pack once; a change needs the version seen', async () => {
-    const params = { organisationId: home.node('甲镇党委').id, packId: randomUUID() }
+    const params = { organisationId: testApp.node('甲镇党委').id, packId: randomUUID() }
     const body = { title: '开好会', minutes: 30, parts: [article()] }
     expect((await town.call(study.putPack, { params, body })).version).toBe(1)
     expect((await town.call(study.putPack, { params, body })).version).toBe(1)
@@ -105,7 +105,7 @@ describe('a pack', () => {
       [{ ...article(' '), text: ' ' }, 'body.parts.0.text'],
     ] as const
     for (const [part, path] of wrong) {
-      const params = { organisationId: home.node('甲镇党委').id, packId: randomUUID() }
+      const params = { organisationId: testApp.node('甲镇党委').id, packId: randomUUID() }
       expect(await town.refusal(study.putPack, { params, body: { title: '错', minutes: 1, parts: [part] } })).toMatchObject({
         status: 400,
         fields: [{ path }],
@@ -117,7 +117,7 @@ describe('a pack', () => {
     const part = { id: randomUUID(), kind: 'AUDIO' as const, title: '听', fileId: await upload() }
     const pack = await publish({ parts: [part] })
     const fetch = (headers: Record<string, string>) =>
-      home.house.app.inject({
+      testApp.app.http.inject({
         method: 'GET',
         url: `/api/study/packs/${pack.id}/parts/${part.id}/content`,
         headers: { ...member.headers, ...headers },
@@ -150,7 +150,7 @@ describe('collective study', () => {
     const { params, gathering, at } = await beginThemeDay(recorder, branch())
     const plan = await recorder.call(study.putStudyPlan, { params, body: { items: [item(20), item(25)], version: 0 } })
     expect(plan).toMatchObject({ minutes: 45, counted: null, version: 1 })
-    await home.catchUp()
+    await testApp.catchUp()
     expect((await member.call(study.getMyLedger, {})).items).toEqual([])
     // Three of five are there; the gathering lasts half an hour.
     const rows = gathering.roster.map(({ memberId }) => ({
@@ -163,7 +163,7 @@ describe('collective study', () => {
     const record = { actualStart: at, actualEnd, hostId: memberIds[0] ?? '', agenda: [], minutes: '学习。', version: called.version }
     const { version } = await recorder.call(recording.putRecord, { params, body: record })
     await secretary.call(recording.confirmGathering, { params, body: { version } })
-    await home.catchUp()
+    await testApp.catchUp()
     const mine = await member.call(study.getMyLedger, {})
     expect(mine.items).toMatchObject([
       { gatheringId: params.gatheringId, minutes: 30, kinds: ['THEME_DAY'], studied: ['学习党章', '学习党章'] },
@@ -177,7 +177,7 @@ describe('collective study', () => {
     // The order is the roster's, not that of the hours.
     const roster = await secretary.call(members.listMembers, { params: branchParams() })
     expect(items.map(({ memberId }) => memberId)).toEqual(roster.items.map(({ id }) => id))
-    await rebuild(home.house.jobsPool, followGatherings)
+    await rebuild(testApp.app.jobsPool, followGatherings)
     expect((await member.call(study.getMyLedger, {})).items).toEqual(mine.items)
   })
 
@@ -195,7 +195,7 @@ describe('collective study', () => {
     const plan = await secretary.call(study.putStudyPlan, { params, body })
     expect(plan).toMatchObject({ addedLater: true, counted: 30, version: 1 })
     expect(await secretary.call(study.putStudyPlan, { params, body })).toEqual(plan)
-    await home.catchUp()
+    await testApp.catchUp()
     const { items } = await member.call(study.getMyLedger, {})
     expect(items).toHaveLength(before + 1)
     expect(items.find(({ gatheringId }) => gatheringId === params.gatheringId)).toMatchObject({ training: true })
@@ -211,7 +211,7 @@ describe('collective study', () => {
 
   test('has a pack only if it is offered to the branch', async () => {
     const { params } = await beginThemeDay(recorder, branch())
-    const foreign = await publish({}, await home.signIn('COMMITTEE_ADMIN', '乙镇党委'), '乙镇党委')
+    const foreign = await publish({}, await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委'), '乙镇党委')
     const own = await publish({ title: '真名' })
     const wrong = { ...item(10), packId: foreign.id }
     expect(await recorder.refusal(study.putStudyPlan, { params, body: { items: [wrong], version: 0 } })).toMatchObject({
@@ -237,7 +237,7 @@ describe('a question', () => {
     await recorder.call(study.answerQuestion, { params, body: { text: '不能，可以参加讨论。' } })
     expect((await member.call(study.listMyQuestions, {})).items).toMatchObject([{ text: body.text, answer: '不能，可以参加讨论。' }])
     expect((await secretary.call(study.listQuestions, { params: branchParams() })).items).toHaveLength(1)
-    const another = await home.signIn('MEMBER', '甲村党支部', { memberId: memberIds[1] ?? '' })
+    const another = await testApp.signIn('MEMBER', '甲村党支部', { memberId: memberIds[1] ?? '' })
     expect((await another.call(study.listMyQuestions, {})).items).toEqual([])
     expect((await another.refusal(study.listQuestions, { params: branchParams() })).status).toBe(403)
   })

@@ -1,6 +1,6 @@
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   { table: 'study.pack', placement: 'distributed', by: 'county', open: 'no persons' },
   { table: 'study.collective', placement: 'distributed', by: 'county', open: 'no persons' },
   { table: 'study.learned', placement: 'distributed', by: 'county' },

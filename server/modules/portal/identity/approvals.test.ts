@@ -9,29 +9,29 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { decideAgreement, listAgreements, withdrawAgreement } from '#contract/portal/agreements'
 import { listNotifications } from '#contract/portal/notifications'
 import { putChange } from '#contract/directory/organisations'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let town: Person
 let county: Person
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  town = await place.signIn('COMMITTEE_ADMIN', '甲镇党委')
-  county = await place.signIn('ORG_DEPARTMENT', '省委')
+  testApp = await createTestApp()
+  town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  county = await testApp.signIn('ORG_DEPARTMENT', '省委')
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 /** A document that renames the branch, which takes two people. */
 const rename = (shortName: string, documentNo = '甲镇党发〔2026〕32号', branch = '甲村党支部') => {
   const change = { kind: 'RENAME' as const, name: `甲镇${shortName}`, shortName }
   const body = { documentNo, decidedOn: '2026-01-05', effectiveOn: '2026-01-05', change }
-  return town.refusal(putChange, { params: { organisationId: place.node(branch).id, changeId: randomUUID() }, body })
+  return town.refusal(putChange, { params: { organisationId: testApp.node(branch).id, changeId: randomUUID() }, body })
 }
 
 const waiting = async () => (await county.call(listAgreements)).others
 const asked = async () => {
-  await place.catchUp()
+  await testApp.catchUp()
   return (await county.call(listNotifications)).items.filter(({ kind }) => kind === 'identity.toAgree')
 }
 

@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import { agenciesAbove } from '#modules/directory/agencies'
 import * as contract from '#contract/portal/agreements'
 import { isOffice } from '#contract/roles'
-import { namesOf, whoElse } from '#modules/directory/organisations'
+import { namesOf, listAlternateApprovers } from '#modules/directory/organisations'
 import {
   type Agreement,
   type Context,
@@ -11,13 +11,13 @@ import {
   DomainError,
   done,
   handle,
-  type Handled,
+  type RouteHandler,
   listAgreements,
   type Projection,
   type Services,
   sql,
-  takeBack,
-  tell,
+  retractNotifications,
+  notifyAll,
   withdraw,
 } from '#platform'
 
@@ -46,7 +46,7 @@ const read = async (ctx: Context, services: Services, wish: Agreement): Promise<
 
 /** Told once, by whoever comes first. */
 function tellOutcome(ctx: Context, { id, accountId, about, fetched, reason }: Agreement, agreed: boolean, href = '/agreements') {
-  return tell(ctx, [accountId], {
+  return notifyAll(ctx, [accountId], {
     kind: 'identity.agreement',
     href,
     body: about,
@@ -66,7 +66,7 @@ async function present(ctx: Context, rows: readonly Agreement[]): Promise<z.outp
   })
 }
 
-export const agreementRoutes = (services: Services): Handled[] => [
+export const agreementRoutes = (services: Services): RouteHandler[] => [
   handle(contract.listAgreements, async (ctx) => {
     const { others, mine, decided } = await listAgreements(ctx)
     const open = []
@@ -110,9 +110,9 @@ export const tellAgreements: Projection = {
       if (type.endsWith('.asked')) {
         const common = { kind: 'identity.toAgree', href: '/agreements', body: asked.about, once: `${type}:${subjectId}` }
         const node = { id: asked.nodeId, path: asked.path, name: '', above: await agenciesAbove(ctx, asked.path) }
-        const others = await whoElse(ctx, node, asked.needs, { accounts: [asked.accountId, ...asked.concerns] }, isOffice)
-        if (others.length === 0) await tell(ctx, [asked.accountId], { ...common, ...nobody })
-        await tell(ctx, others, {
+        const others = await listAlternateApprovers(ctx, node, asked.needs, { accounts: [asked.accountId, ...asked.concerns] }, isOffice)
+        if (others.length === 0) await notifyAll(ctx, [asked.accountId], { ...common, ...nobody })
+        await notifyAll(ctx, others, {
           ...common,
           ...(watchedWishes.has(asked.operation) && { body: untold }),
           title: { zh: `请您同意：${asked.byName}提出的一件事`, en: `Please decide on what ${asked.byName} asks for` },
@@ -120,7 +120,7 @@ export const tellAgreements: Projection = {
         })
         continue
       }
-      await takeBack(ctx, [`platform.agreement.asked:${subjectId}`])
+      await retractNotifications(ctx, [`platform.agreement.asked:${subjectId}`])
       if (type.endsWith('.withdrawn')) continue
       await tellOutcome(ctx, asked, type.endsWith('.agreed'))
     }

@@ -15,15 +15,15 @@ import * as audit from '#contract/portal/audit'
 import { signIn } from '#contract/portal/identity'
 import { getMember, listMembers } from '#contract/directory/members'
 import type { QueryIn } from '#contract/operation'
-import { type OpenTestHouse, openTestHouse, othersEnded, type Person } from '#test-app'
-import { handOver, readSecrets, sql, Witness } from '#platform'
+import { type TestApp, createTestApp, othersEnded, type Person } from '#test-app'
+import { uploadAudit, readSecrets, sql, Witness } from '#platform'
 import { openWitness, type RunningWitness } from '#witness'
 import { filesBelow } from '../../../test/importGraph.ts'
-import { partsOf } from '../../../zoneModules.ts'
+import { loadZone } from '../../../zoneModules.ts'
 import { nameOfAct } from './auditActions.ts'
 import { clockedClient } from '../../../test/clockedClient.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let witness: RunningWitness
 let auditor: Person
 let secretary: Person
@@ -32,9 +32,9 @@ const secrets = readSecrets(undefined, folder)
 
 beforeAll(async () => {
   witness = await openWitness({ folder, host: '127.0.0.1', port: 0 })
-  place = await openTestHouse(undefined, { secrets, witness: new Witness(() => witness, secrets) })
+  testApp = await createTestApp(undefined, { secrets, witness: new Witness(() => witness, secrets) })
   // Acts of sixty days, a day apart, each in a transaction of its own.
-  const writer = clockedClient(place.url)
+  const writer = clockedClient(testApp.url)
   await writer.connect()
   for (let day = 60; day > 0; day -= 1) {
     await writer.query(
@@ -43,18 +43,18 @@ beforeAll(async () => {
     )
   }
   await writer.end()
-  auditor = await place.signIn('AUDITOR', '省委', { name: '吴凯' })
-  secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
-  const [memberId = ''] = await place.addMembers('甲村党支部', 2)
-  const organisationId = place.node('甲村党支部').id
+  auditor = await testApp.signIn('AUDITOR', '省委', { name: '吴凯' })
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
+  const [memberId = ''] = await testApp.addMembers('甲村党支部', 2)
+  const organisationId = testApp.node('甲村党支部').id
   await secretary.call(getMember, { params: { organisationId, memberId }, purpose: '核对 联系方式' })
   await secretary.call(listMembers, { params: { organisationId } })
-  const other = await place.signIn('COMMITTEE_ADMIN', '乙镇党委', { name: '周丽萍' })
-  await other.call(listMembers, { params: { organisationId: place.node('丙村党支部').id } })
+  const other = await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委', { name: '周丽萍' })
+  await other.call(listMembers, { params: { organisationId: testApp.node('丙村党支部').id } })
 })
 
 afterAll(async () => {
-  await place.close()
+  await testApp.close()
   await witness.close()
   await rm(folder, { recursive: true })
 })
@@ -77,7 +77,7 @@ describe('the auditor', () => {
     })
     const params = { transaction: member?.transaction ?? '', entryId: member?.id ?? '' }
     const entry = await auditor.call(audit.getEntry, { params })
-    expect(entry).toMatchObject({ ...member, county: place.node('甲村党支部').county })
+    expect(entry).toMatchObject({ ...member, county: testApp.node('甲村党支部').county })
     // Was: who opened the file of one member could not be asked.
     expect((await find({ subject: entry.subjectId ?? '', county: entry.county })).map(({ operation }) => operation)).toContain(
       'members.getMember',
@@ -107,12 +107,12 @@ describe('the auditor', () => {
 
   // Was: whoever asked beyond their scope, or guessed at somebody's code, left no trace.
   test('sees what was refused', async () => {
-    const organisationId = place.node('乙村党支部').id
+    const organisationId = testApp.node('乙村党支部').id
     await secretary.refusal(listMembers, { params: { organisationId } })
     expect(await find({ kind: 'REFUSED', person: '李阿普' })).toMatchObject([{ operation: 'members.listMembers', rows: 0 }])
-    const phone = await place.inside((ctx) => place.house.services.identity.phoneOf(ctx, secretary.accountId))
+    const phone = await testApp.inside((ctx) => testApp.app.services.identity.phoneOf(ctx, secretary.accountId))
     const guess = { phone, deviceId: randomUUID(), deviceName: '别的手机', code: '000000' }
-    await place.stranger.refusal(signIn, { body: guess })
+    await testApp.stranger.refusal(signIn, { body: guess })
     expect(await find({ kind: 'REFUSED', subject: secretary.accountId })).toMatchObject([
       { operation: 'identity.signIn', actorName: '系统' },
     ])
@@ -152,7 +152,7 @@ describe('the auditor', () => {
   })
 
   test('further down sees what was done in posts there, and nothing else', async () => {
-    const lower = await place.signIn('AUDITOR', '甲县委')
+    const lower = await testApp.signIn('AUDITOR', '甲县委')
     const names = new Set((await find({}, lower)).map(({ actorName }) => actorName))
     expect(names).toContain('李阿普')
     expect(names).not.toContain('周丽萍')
@@ -164,9 +164,9 @@ describe('the auditor', () => {
 
   // Was: whoever could write to the posts moved one, and its acts were gone from the auditor they stood under.
   test('further down sees what was done there, wherever the post stands now', async () => {
-    const lower = await place.signIn('AUDITOR', '甲县委')
+    const lower = await testApp.signIn('AUDITOR', '甲县委')
     const postIs = (at: string) =>
-      place.inside((ctx) => ctx.query(sql`update platform.post set node_id = ${place.node(at).id} where id = ${secretary.postId}`))
+      testApp.inside((ctx) => ctx.query(sql`update platform.post set node_id = ${testApp.node(at).id} where id = ${secretary.postId}`))
     const before = await find({ person: '李阿普' }, lower)
     expect(before[0]).toMatchObject({ organisationName: '甲村党支部' })
     await postIs('丙村党支部')
@@ -176,12 +176,12 @@ describe('the auditor', () => {
   })
 
   test('takes along what was found as Excel, in which no text is a formula', async () => {
-    await place.inside((ctx) =>
+    await testApp.inside((ctx) =>
       ctx.query(sql`
         insert into platform.audit (county, id, operation, actor_name, purpose, row_count)
         values ('530000', gen_random_uuid(), 'x.y', '=1+1', ${`=HYPERLINK("http://x","看")`}, 1)`),
     )
-    const answer = await place.house.app.inject({
+    const answer = await testApp.app.http.inject({
       url: `/api/audit/export?person=${encodeURIComponent('=1+1')}`,
       headers: auditor.headers,
     })
@@ -199,8 +199,8 @@ describe('the auditor', () => {
 
 test('the auditor has the audit verified, and sees what was found', async () => {
   const state = () => auditor.call(audit.getWitness)
-  await othersEnded(place.url)
-  await handOver(place.house.jobsPool, new Witness(() => witness, secrets))
+  await othersEnded(testApp.url)
+  await uploadAudit(testApp.app.jobsPool, new Witness(() => witness, secrets))
   await auditor.call(audit.verifyAudit)
   await expect.poll(async () => (await state()).reports.length).toBe(1)
   const { reports, end } = await state()
@@ -208,7 +208,7 @@ test('the auditor has the audit verified, and sees what was found', async () => 
   expect(end?.number).toBeGreaterThan(60)
   expect(end?.witnessKey).toBe(witness.publicKey)
 
-  const owner = clockedClient(place.url)
+  const owner = clockedClient(testApp.url)
   await owner.connect()
   const { rows } = await owner.query<{ id: string }>(
     `update platform.audit set purpose = '例行' where purpose = '核对 联系方式' returning id, transaction::text`,
@@ -221,9 +221,9 @@ test('the auditor has the audit verified, and sees what was found', async () => 
 
 /** Names that are written in the audit, found in the sources: `happened('x.y.z' …`, `audit({ operation: 'x.y' …`, and what helpers put behind `x.${what}`. */
 function writtenActs(): string[] {
-  const home = fileURLToPath(new URL('../../../..', import.meta.url))
-  const files = filesBelow(home, 'server/modules').filter((path) => !path.endsWith('.test.ts'))
-  const texts = new Map(files.map((path) => [path, readFileSync(join(home, path), 'utf8')]))
+  const projectRoot = fileURLToPath(new URL('../../../..', import.meta.url))
+  const files = filesBelow(projectRoot, 'server/modules').filter((path) => !path.endsWith('.test.ts'))
+  const texts = new Map(files.map((path) => [path, readFileSync(join(projectRoot, path), 'utf8')]))
   const found = new Set<string>()
   for (const [path, text] of texts) {
     for (const [, named = ''] of text.matchAll(/\bhappened\(([^)]*)/g))
@@ -255,7 +255,7 @@ function* handedTo(helper: string, module: string, texts: ReadonlyMap<string, st
 
 test('everything that is written in the audit has words', async () => {
   // It brings the words of its own acts.
-  await partsOf('intranet')
+  await loadZone('intranet')
   const written = writtenActs()
   expect(written).toEqual(
     expect.arrayContaining([

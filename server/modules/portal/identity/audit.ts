@@ -5,7 +5,19 @@ import type { QueryOf } from '#contract/operation'
 import { type Role, roles } from '#contract/roles'
 import { everBelow, namesOf } from '#modules/directory/organisations'
 import { memberNamesOf, membersCalled } from '#modules/directory/members'
-import { accountsOf, cannot, type Context, DomainError, isId, type Node, pageBy, type RawBuilder, sql, wrong, wrongCursor } from '#platform'
+import {
+  accountsOf,
+  domainError,
+  type Context,
+  DomainError,
+  isId,
+  type Node,
+  pageBy,
+  type RawBuilder,
+  sql,
+  validationError,
+  invalidCursor,
+} from '#platform'
 import { nameOfAct } from './auditActions.ts'
 
 type Filters = QueryOf<typeof contract.exportEntries>
@@ -96,7 +108,7 @@ async function matches(ctx: Context, node: Node, filters: Filters): Promise<RawB
 function comesAfter(cursor: string | undefined): RawBuilder<unknown> {
   if (cursor === undefined) return sql`true`
   const [transaction = '', id] = cursor.split('~')
-  if (!isTransaction(transaction) || !isId(id)) throw wrongCursor()
+  if (!isTransaction(transaction) || !isId(id)) throw invalidCursor()
   return sql`(a.transaction, a.id) < (${transaction}::xid8, ${id}::uuid)`
 }
 
@@ -132,7 +144,7 @@ export async function listForExport(ctx: Context, node: Node, filters: Filters):
 }
 
 const tooMany = () =>
-  cannot(
+  domainError(
     'TOO_MANY_RECORDS',
     `超过 ${contract.mostExported} 条，不能一次导出。请缩短时间，或按姓名、操作筛选。`,
     `More than ${contract.mostExported} entries are not exported at once. Choose a shorter time, a person or an act.`,
@@ -143,7 +155,7 @@ const isTransaction = (text: string): boolean => /^\d{1,19}$/.test(text)
 /** One entry in full. @throws DomainError NOT_FOUND, INVALID */
 export async function get(ctx: Context, node: Node, transaction: string, id: string) {
   if (!isTransaction(transaction))
-    throw wrong('INVALID', 'path.transaction', '需要记录里的事务编号。', 'Give the transaction of the entry.')
+    throw validationError('INVALID', 'path.transaction', '需要记录里的事务编号。', 'Give the transaction of the entry.')
   const row = await ctx.get(sql<
     Stored & { county: string; subjectId: string | null; from: string | null; until: string | null; grantedByName: string | null }
   >`

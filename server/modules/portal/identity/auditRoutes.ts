@@ -1,6 +1,6 @@
 /** The auditor's operations. */
 import * as contract from '#contract/portal/audit'
-import { cannot, handle, type Handled, handleInSteps, type Services, WitnessProblem } from '#platform'
+import { domainError, handle, type RouteHandler, handleInSteps, type Services, WitnessError } from '#platform'
 import { type Column, excel, fileName, workbook } from '#modules/portal/papers'
 import { dayOf } from '#rules'
 import { type Entry, get, list, listForExport } from './audit.ts'
@@ -21,7 +21,7 @@ const columns: Column<Entry>[] = [
   { head: '记录编号', width: 40, value: (row) => row.id },
 ]
 
-export function auditRoutes({ audit }: Services): Handled[] {
+export function auditRoutes({ audit }: Services): RouteHandler[] {
   return [
     handle(contract.listEntries, (ctx, { node, query }) => list(ctx, node, query)),
     handle(contract.getEntry, (ctx, { node, params }) => get(ctx, node, params.transaction, params.entryId)),
@@ -49,7 +49,7 @@ export function auditRoutes({ audit }: Services): Handled[] {
         const known = reports.flatMap((report) => contract.AuditReport.safeParse(report).data ?? [])
         return { ...nothing, state: 'HERE' as const, end, reports: known }
       } catch (error) {
-        if (!(error instanceof WitnessProblem)) throw error
+        if (!(error instanceof WitnessError)) throw error
         return { ...nothing, state: 'AWAY' as const, why: error.message }
       }
     }),
@@ -63,7 +63,7 @@ export function auditRoutes({ audit }: Services): Handled[] {
 }
 
 const noWitness = () =>
-  cannot(
+  domainError(
     'WITNESS_AWAY',
     '没有设置审计见证，无从核对。请系统管理员设置 WITNESS_URL 和 WITNESS_KEY。',
     'No witness is set up, so there is nothing to compare with. The system administrator sets WITNESS_URL and WITNESS_KEY.',

@@ -13,27 +13,27 @@ import { listNotifications } from '#contract/portal/notifications'
 import { getOrganisation } from '#contract/directory/organisations'
 import { endPost, findPlaces, findPostsOf, grantPost, listPosts } from '#contract/portal/posts'
 import type { Role } from '#contract/roles'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
-import { agreed } from '../../../test/approvals.ts'
+import { type TestApp, createTestApp, type Person } from '#test-app'
+import { withApproval } from '../../../test/approvals.ts'
 import { registerMembers } from '../../../test/membership.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let guard: Person
 let department: Person
 let town: Person
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  guard = await place.signIn('SECURITY_ADMIN', '省委', { name: '孙静' })
-  department = await place.signIn('ORG_DEPARTMENT', '省委', { name: '王海燕' })
-  town = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  testApp = await createTestApp()
+  guard = await testApp.signIn('SECURITY_ADMIN', '省委', { name: '孙静' })
+  department = await testApp.signIn('ORG_DEPARTMENT', '省委', { name: '王海燕' })
+  town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 let numbers = 0
 const number = () => `197${String((numbers += 1)).padStart(8, '0')}`
 
-const at = (name: string, postId: string = randomUUID()) => ({ params: { organisationId: place.node(name).id, postId } })
+const at = (name: string, postId: string = randomUUID()) => ({ params: { organisationId: testApp.node(name).id, postId } })
 const body = (phone: string, role: Role, more: { name?: string; until?: string } = {}) => ({
   phone,
   name: more.name ?? '李阿普',
@@ -44,12 +44,12 @@ const body = (phone: string, role: Role, more: { name?: string; until?: string }
 
 /** Does the post still open the organisation it is held at? */
 const isHeld = async (person: Person, name: string) =>
-  (await person.ask(getOrganisation, { params: { organisationId: place.node(name).id } })).status === 200
+  (await person.ask(getOrganisation, { params: { organisationId: testApp.node(name).id } })).status === 200
 
 /** What somebody is told, also without any post. */
 async function toldTo({ headers }: Person): Promise<{ title: string; body: string }[]> {
   const { 'x-post': _post, ...rest } = headers
-  const answer = await place.house.app.inject({ url: `/api${listNotifications.path}`, headers: rest })
+  const answer = await testApp.app.http.inject({ url: `/api${listNotifications.path}`, headers: rest })
   return answer.json<{ items: { title: { zh: string }; body: { zh: string } }[] }>().items.map((item) => ({
     title: item.title.zh,
     body: item.body.zh,
@@ -57,9 +57,9 @@ async function toldTo({ headers }: Person): Promise<{ title: string; body: strin
 }
 
 test('a place lists who holds which post there, offices before members, page by page', async () => {
-  for (const role of ['MEMBER', 'RECORDER', 'MEMBER', 'GUEST', 'BRANCH_SECRETARY'] as const) await place.signIn(role, '丙村党支部')
-  const above = await place.signIn('COMMITTEE_ADMIN', '乙镇党委')
-  const params = { organisationId: place.node('丙村党支部').id }
+  for (const role of ['MEMBER', 'RECORDER', 'MEMBER', 'GUEST', 'BRANCH_SECRETARY'] as const) await testApp.signIn(role, '丙村党支部')
+  const above = await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委')
+  const params = { organisationId: testApp.node('丙村党支部').id }
   const seen: { id: string; role: Role }[] = []
   let cursor: string | undefined
   do {
@@ -75,7 +75,7 @@ test('a place lists who holds which post there, offices before members, page by 
 
 describe('ending a post', () => {
   test('a town ends the post of a branch secretary; their next request no longer has it, and they are told', async () => {
-    const secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
     expect(await isHeld(secretary, '甲村党支部')).toBe(true)
     await town.call(endPost, at('甲村党支部', secretary.postId))
     expect(await isHeld(secretary, '甲村党支部')).toBe(false)
@@ -86,9 +86,12 @@ describe('ending a post', () => {
   })
 
   test('a secretary ends who helps at the own branch, but neither an equal nor what a member may read', async () => {
-    const [secretary, equal] = [await place.signIn('BRANCH_SECRETARY', '乙村党支部'), await place.signIn('BRANCH_SECRETARY', '乙村党支部')]
-    const [recorder, member] = [await place.signIn('RECORDER', '乙村党支部'), await place.signIn('MEMBER', '乙村党支部')]
-    const { items } = await secretary.call(listPosts, { params: { organisationId: place.node('乙村党支部').id } })
+    const [secretary, equal] = [
+      await testApp.signIn('BRANCH_SECRETARY', '乙村党支部'),
+      await testApp.signIn('BRANCH_SECRETARY', '乙村党支部'),
+    ]
+    const [recorder, member] = [await testApp.signIn('RECORDER', '乙村党支部'), await testApp.signIn('MEMBER', '乙村党支部')]
+    const { items } = await secretary.call(listPosts, { params: { organisationId: testApp.node('乙村党支部').id } })
     const may = new Map(items.map(({ id, mayEnd }) => [id, mayEnd]))
     expect([recorder, equal, member].map(({ postId }) => may.get(postId))).toEqual([true, false, false])
     await secretary.call(endPost, at('乙村党支部', recorder.postId))
@@ -98,7 +101,7 @@ describe('ending a post', () => {
   })
 
   test('a post of the 三员 is ended by a security administrator and a second person, who is not its holder', async () => {
-    const auditor = await place.signIn('AUDITOR', '甲县委', { name: '吴凯' })
+    const auditor = await testApp.signIn('AUDITOR', '甲县委', { name: '吴凯' })
     const holds = async () => (await auditor.ask(listEntries)).status === 200
     const asked = at('甲县委', auditor.postId)
     expect(await department.refusal(endPost, asked)).toMatchObject({ status: 403, code: 'ASK_SUPERIOR' })
@@ -112,7 +115,7 @@ describe('ending a post', () => {
     const [waits] = (await department.call(listAgreements)).others
     expect(waits?.about.zh).toBe('吴凯不再担任甲县委的审计管理员。')
     const isAsked = async () => {
-      await place.catchUp()
+      await testApp.catchUp()
       return (await toldTo(department)).some(({ title, body: about }) => title.startsWith('请您同意') && about === waits?.about.zh)
     }
     expect(await isAsked()).toBe(true)
@@ -133,7 +136,7 @@ describe('a post given again under its id', () => {
 
     const [other, above] = [number(), at('甲镇党委')]
     const give = () => guard.call(grantPost, { ...above, body: body(other, 'COMMITTEE_ADMIN') })
-    await agreed(department, give)
+    await withApproval(department, give)
     await give()
     await department.call(endPost, above)
     await expect(give()).rejects.toThrow('AGREEMENT_NEEDED')
@@ -141,7 +144,7 @@ describe('a post given again under its id', () => {
 
   test('with a last day in the past is not a way round it for the 三员', async () => {
     const [phone, asked] = [number(), at('甲县委')]
-    await agreed(department, () => guard.call(grantPost, { ...asked, body: body(phone, 'AUDITOR') }))
+    await withApproval(department, () => guard.call(grantPost, { ...asked, body: body(phone, 'AUDITOR') }))
     const ending = { ...asked, body: body(phone, 'AUDITOR', { until: '2026-01-02' }) }
     expect(await guard.refusal(grantPost, ending)).toMatchObject({
       code: 'AGREEMENT_NEEDED',
@@ -159,8 +162,8 @@ describe('a post given again under its id', () => {
 
 test('a post given to a member of the branch ends with the membership', async () => {
   const phone = number()
-  const secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
-  const branch = place.node('甲村党支部')
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
+  const branch = testApp.node('甲村党支部')
   const member = { name: '罗春兰', phone }
   const [memberId = ''] = await registerMembers(secretary, branch, 1, member)
   await guard.call(grantPost, { ...at('甲村党支部'), body: body(phone, 'RECORDER', { name: '罗春兰' }) })
@@ -171,34 +174,34 @@ test('a post given to a member of the branch ends with the membership', async ()
   ])
   const params = { organisationId: branch.id, memberId }
   const expelled = { stage: 'FULL', membership: 'TERMINATED', reason: '录错了' } as const
-  await agreed(town, () => secretary.call(putStanding, { params, body: expelled }))
+  await withApproval(town, () => secretary.call(putStanding, { params, body: expelled }))
   expect(await posts()).toEqual([])
 })
 
 describe('the security administrator', () => {
   // Was: a name and a number typed by hand that the list shows masked, and then “not proven”.
   test('chooses somebody from the list: nothing is typed, and who is a member there is known', async () => {
-    const secretary = await place.signIn('BRANCH_SECRETARY', '乙村党支部')
-    const [memberId = ''] = await registerMembers(secretary, place.node('乙村党支部'), 1, { name: '白世志' })
-    const member = await place.signIn('MEMBER', '乙村党支部', { memberId, name: '白世志' })
+    const secretary = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
+    const [memberId = ''] = await registerMembers(secretary, testApp.node('乙村党支部'), 1, { name: '白世志' })
+    const member = await testApp.signIn('MEMBER', '乙村党支部', { memberId, name: '白世志' })
     const chosen = { role: 'RECORDER' as const, from: '2026-01-01', until: null, holderOf: member.postId }
     await guard.call(grantPost, { ...at('乙村党支部'), body: chosen })
-    const { items } = await guard.call(listPosts, { params: { organisationId: place.node('乙村党支部').id } })
+    const { items } = await guard.call(listPosts, { params: { organisationId: testApp.node('乙村党支部').id } })
     expect(items.find(({ role }) => role === 'RECORDER')).toMatchObject({ personName: '白世志' })
     expect(await guard.refusal(grantPost, { ...at('乙村党支部'), body: { ...chosen, holderOf: undefined } })).toMatchObject({ status: 400 })
-    const local = await place.signIn('SECURITY_ADMIN', '乙县委')
+    const local = await testApp.signIn('SECURITY_ADMIN', '乙县委')
     expect(await local.refusal(grantPost, { ...at('丙村党支部'), body: chosen })).toMatchObject({ status: 404 })
   })
 
   test('finds somebody by number, inside the own scope, so often a day, and each time on record', async () => {
     const phone = number()
     await guard.call(grantPost, { ...at('丙村党支部'), body: body(phone, 'RECORDER', { name: '马永福' }) })
-    const local = await place.signIn('SECURITY_ADMIN', '甲县委', { name: '杨小梅' })
+    const local = await testApp.signIn('SECURITY_ADMIN', '甲县委', { name: '杨小梅' })
     expect(await local.call(findPostsOf, { body: { phone } })).toEqual({ items: [] })
     const answers: number[] = []
     for (let n = 0; n < 200; n += 1) answers.push((await local.ask(findPostsOf, { body: { phone: number() } })).status)
     expect([answers.filter((status) => status === 200).length, answers.at(-1)]).toEqual([199, 429])
-    const auditor = await place.signIn('AUDITOR', '省委')
+    const auditor = await testApp.signIn('AUDITOR', '省委')
     const query = { operation: 'identity.findPostsOf', person: '杨小梅', limit: 200 }
     expect((await auditor.call(listEntries, { query })).items).toHaveLength(200)
   })

@@ -6,21 +6,21 @@ import { endsBelow } from '#modules/directory/members'
 import { searchAgencies } from '#modules/directory/agencies'
 import { searchOrganisations } from '#modules/directory/organisations'
 import {
-  attempt,
+  rateLimit,
   type Context,
   DomainError,
   handle,
-  type Handled,
+  type RouteHandler,
   handleReading,
   isId,
-  mustAgree,
+  requireApproval,
   type Node,
   pageBy,
   type RawBuilder,
   type Services,
   sql,
-  tell,
-  wrongCursor,
+  notifyAll,
+  invalidCursor,
 } from '#platform'
 import { maskPhone } from '#rules'
 import { findWithoutPost, give } from './offices.ts'
@@ -70,7 +70,7 @@ const present = (ctx: Context, { secrets }: Services, node: Node, row: Row): z.o
 function after(cursor: string | undefined): RawBuilder<unknown> {
   if (cursor === undefined) return sql`true`
   const [last, id = ''] = cursor.split('~')
-  if (!isId(id)) throw wrongCursor()
+  if (!isId(id)) throw invalidCursor()
   return sql`(${plain}, p.id) > (${last === 'plain'}, ${id})`
 }
 
@@ -98,7 +98,7 @@ async function end(ctx: Context, services: Services, node: Node, postId: string)
   const { accountId, personName, role } = post
   const name = { zh: `${node.name}的${roles[role].zh}`, en: `${roles[role].en.toLowerCase()} at ${node.name}` }
   if (apart.includes(role)) {
-    await mustAgree(ctx, services, {
+    await requireApproval(ctx, services, {
       operation: contract.endPost,
       needs: 'agree:post',
       node,
@@ -111,7 +111,7 @@ async function end(ctx: Context, services: Services, node: Node, postId: string)
   if (role === 'BRANCH_SECRETARY') await seekNext(ctx, node)
   ctx.audit({ operation: 'identity.endPost', county: node.county, subjectId: accountId, rows: 1 })
   ctx.after(() => services.forget(accountId))
-  await tell(ctx, [accountId], {
+  await notifyAll(ctx, [accountId], {
     kind: 'identity.post',
     title: { zh: `您不再担任${name.zh}`, en: `You are no longer ${name.en}` },
     body: {
@@ -130,7 +130,7 @@ const lookedUpADay = 200
 
 async function findOf(ctx: Context, services: Services, phone: string) {
   const { identity, secrets } = services
-  await attempt(ctx, 'posts-of', secrets.passing('account', ctx.account.id), lookedUpADay, 86_400)
+  await rateLimit(ctx, 'posts-of', secrets.passing('account', ctx.account.id), lookedUpADay, 86_400)
   const account = await identity.findAccount(ctx, phone)
   const rows = account === undefined ? [] : await held(ctx, sql`p.account_id = ${account.id}`, 200)
   const nodes = await services.hierarchy.findAll(ctx, new Set(rows.map(({ nodeId }) => nodeId)))
@@ -142,7 +142,7 @@ async function findOf(ctx: Context, services: Services, phone: string) {
   return { items }
 }
 
-export const postRoutes = (services: Services): Handled[] => [
+export const postRoutes = (services: Services): RouteHandler[] => [
   handle(contract.grantPost, (ctx, { params, body, node }) => grant(ctx, services, node, params.postId, body)),
   handle(contract.putOffice, (ctx, { node, params }) => give(ctx, services, node, params.memberId)),
   handleReading(contract.listPosts, services, (ctx, { node, query }) => list(ctx, services, node, query)),

@@ -1,18 +1,18 @@
 import { createHash } from 'node:crypto'
 import * as contract from '#contract/portal/files'
-import { handle, type Handled, handleInSteps, type Services, wrong } from '#platform'
+import { handle, type RouteHandler, handleInSteps, type Services, validationError } from '#platform'
 
 /** A picture being re-encoded takes a core and up to 200 MB. */
 const uploadLimit = { atOnce: 2, mostWaiting: 24 }
 
-export function fileRoutes({ files }: Services): Handled[] {
+export function fileRoutes({ files }: Services): RouteHandler[] {
   return [
     handleInSteps(
       contract.putFile,
       async ({ params: { fileId }, query, body }, within) => {
         const bytes: unknown = body
         if (!Buffer.isBuffer(bytes) || bytes.length === 0)
-          throw wrong('INVALID', 'body', '这个文件是空的，请另选一个。', 'This file is empty; choose another.')
+          throw validationError('INVALID', 'body', '这个文件是空的，请另选一个。', 'This file is empty; choose another.')
         const sent = { source: createHash('sha256').update(bytes).digest(), bytes: bytes.length }
         const before = await within((ctx) => files.find(ctx, fileId, sent))
         if (before !== undefined) return before

@@ -6,21 +6,21 @@ import { grantPost } from '#contract/portal/posts'
 import { getMember, putMember } from '#contract/directory/members'
 import { listNotifications } from '#contract/portal/notifications'
 import { getOrganisation } from '#contract/directory/organisations'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sessionCookie, sql } from '#platform'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { memberBody } from '../../../test/membership.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let guard: Person
 let department: Person
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  guard = await place.signIn('SECURITY_ADMIN', '省委', { name: '孙静' })
-  department = await place.signIn('ORG_DEPARTMENT', '省委', { name: '王海燕' })
+  testApp = await createTestApp()
+  guard = await testApp.signIn('SECURITY_ADMIN', '省委', { name: '孙静' })
+  department = await testApp.signIn('ORG_DEPARTMENT', '省委', { name: '王海燕' })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 let numbers = 0
 const number = () => `198${String((numbers += 1)).padStart(8, '0')}`
@@ -33,13 +33,13 @@ async function newcomer(role: 'BRANCH_SECRETARY' | 'AUDITOR' = 'BRANCH_SECRETARY
 }
 const grant = (
   phone: string,
-  role: Parameters<typeof place.signIn>[0],
+  role: Parameters<typeof testApp.signIn>[0],
   more: { postId?: string; at?: string; until?: string | null } = {},
 ) => {
   const postId = more.postId ?? randomUUID()
-  return agreed(department, () =>
+  return withApproval(department, () =>
     guard.call(grantPost, {
-      params: { organisationId: place.node(more.at ?? '甲村党支部').id, postId },
+      params: { organisationId: testApp.node(more.at ?? '甲村党支部').id, postId },
       body: { phone, name: '李阿普', role, from: '2026-01-01', until: more.until ?? null },
     }),
   )
@@ -47,8 +47,8 @@ const grant = (
 
 /** The six digits that were sent last to this number. */
 async function codeFor(phone: string): Promise<string> {
-  await place.stranger.call(requestCode, { body: { phone } })
-  return /\d{6}/.exec(place.messages.findLast((message) => message.phone === phone)?.text ?? '')?.[0] ?? ''
+  await testApp.stranger.call(requestCode, { body: { phone } })
+  return /\d{6}/.exec(testApp.messages.findLast((message) => message.phone === phone)?.text ?? '')?.[0] ?? ''
 }
 
 interface Session {
@@ -63,7 +63,7 @@ async function enter(
   how: { code?: string; password?: string; idEnd?: string; name?: string },
   deviceId: string = randomUUID(),
 ): Promise<Session> {
-  const answer = await place.house.app.inject({
+  const answer = await testApp.app.http.inject({
     method: 'POST',
     url: '/api/sign-in',
     payload: { phone, ...how, deviceId, deviceName: '红米' },
@@ -75,16 +75,16 @@ async function enter(
   return { cookie: pair, deviceId, headers: { cookie: pair, 'x-device-id': deviceId } }
 }
 const status = async (headers: Record<string, string>) =>
-  (await place.house.app.inject({ method: 'GET', url: '/api/me', headers })).statusCode
+  (await testApp.app.http.inject({ method: 'GET', url: '/api/me', headers })).statusCode
 const refused = (body: { phone: string; code?: string; password?: string }) =>
-  place.stranger.refusal(signIn, { body: { ...body, deviceId: randomUUID() } })
+  testApp.stranger.refusal(signIn, { body: { ...body, deviceId: randomUUID() } })
 
 describe('by code', () => {
   test('the code sent to the number opens a session, once', async () => {
     const phone = await newcomer()
     const code = await codeFor(phone)
     const session = await enter(phone, { code })
-    const answer = await place.house.app.inject({ method: 'GET', url: '/api/me', headers: session.headers })
+    const answer = await testApp.app.http.inject({ method: 'GET', url: '/api/me', headers: session.headers })
     expect(answer.json()).toMatchObject({
       name: '李阿普',
       member: null,
@@ -110,7 +110,7 @@ describe('by code', () => {
 
   test('an unknown number gets the same answers, and opens the account of a resident by a name', async () => {
     const [known, unknown] = [await newcomer(), number()]
-    const sent = await Promise.all([known, unknown].map((phone) => place.stranger.ask(requestCode, { body: { phone } })))
+    const sent = await Promise.all([known, unknown].map((phone) => testApp.stranger.ask(requestCode, { body: { phone } })))
     expect(sent[0]).toEqual(sent[1])
     expect(sent[0]?.body).toEqual({ sent: true, validSeconds: 300 })
     const answers = [await refused({ phone: known, code: '123456' }), await refused({ phone: unknown, code: '123456' })]
@@ -118,7 +118,7 @@ describe('by code', () => {
     const code = await codeFor(unknown)
     expect(await refused({ phone: unknown, code })).toMatchObject({ code: 'NEW_HERE', fields: [{ path: 'body.name' }] })
     const { headers } = await enter(unknown, { code, name: '李阿香' })
-    expect((await place.house.app.inject({ method: 'GET', url: '/api/me', headers })).json()).toMatchObject({
+    expect((await testApp.app.http.inject({ method: 'GET', url: '/api/me', headers })).json()).toMatchObject({
       name: '李阿香',
       member: null,
       posts: [],
@@ -147,8 +147,8 @@ describe('by code', () => {
 
 describe('a member without an account', () => {
   const register = async (name: string, phone: string, at = '甲村党支部') => {
-    const secretary = await place.signIn('BRANCH_SECRETARY', at)
-    const params = { organisationId: place.node(at).id, memberId: randomUUID() }
+    const secretary = await testApp.signIn('BRANCH_SECRETARY', at)
+    const params = { organisationId: testApp.node(at).id, memberId: randomUUID() }
     const body = memberBody({ name, phone, sharesPhone: true })
     const { signIn: state } = await secretary.call(putMember, { params, body })
     return { params, state, idEnd: body.identityNumber.slice(-4), now: async () => (await secretary.call(getMember, { params })).signIn }
@@ -160,7 +160,7 @@ describe('a member without an account', () => {
     const { params, state, now } = await register('白云芬', phone)
     expect(state).toBe('READY')
     const session = await enter(phone, { code: await codeFor(phone) })
-    const answer = await place.house.app.inject({ method: 'GET', url: '/api/me', headers: session.headers })
+    const answer = await testApp.app.http.inject({ method: 'GET', url: '/api/me', headers: session.headers })
     expect(answer.json()).toMatchObject({
       name: '白云芬',
       member: { memberId: params.memberId, organisationName: '甲村党支部' },
@@ -173,7 +173,7 @@ describe('a member without an account', () => {
     const taken = await newcomer()
     expect((await register('张会计', taken)).state).toBe('NUMBER_SHARED')
     const { headers } = await enter(taken, { code: await codeFor(taken) })
-    const answer = await place.house.app.inject({ method: 'GET', url: '/api/me', headers })
+    const answer = await testApp.app.http.inject({ method: 'GET', url: '/api/me', headers })
     expect(answer.json()).toMatchObject({ name: '李阿普', member: null, posts: [{ role: 'BRANCH_SECRETARY' }] })
   })
 
@@ -185,13 +185,13 @@ describe('a member without an account', () => {
     expect([made.state, await mine.now()]).toEqual(['READY', 'READY'])
     const code = await codeFor(phone)
     const deviceId = randomUUID()
-    const attempt = (body: { code: string; idEnd?: string }) => place.stranger.refusal(signIn, { body: { phone, ...body, deviceId } })
+    const attempt = (body: { code: string; idEnd?: string }) => testApp.stranger.refusal(signIn, { body: { phone, ...body, deviceId } })
     expect(await attempt({ code })).toMatchObject({ code: 'WHICH_MEMBER', fields: [{ path: 'body.idEnd' }] })
     // A wrong one spends the code: it is guessed no more often than codes are sent.
     expect(await attempt({ code, idEnd: '9999' })).toMatchObject({ code: 'SIGN_IN_REFUSED' })
     expect(await attempt({ code, idEnd: mine.idEnd })).toMatchObject({ code: 'SIGN_IN_REFUSED' })
     const { headers } = await enter(phone, { code: await codeFor(phone), idEnd: mine.idEnd.toLowerCase() })
-    const answer = await place.house.app.inject({ method: 'GET', url: '/api/me', headers })
+    const answer = await testApp.app.http.inject({ method: 'GET', url: '/api/me', headers })
     expect(answer.json()).toMatchObject({ name: '刀玉香', member: { memberId: mine.params.memberId } })
     expect([await made.now(), await mine.now()], 'nothing is told elsewhere').toEqual(['READY', 'OPEN'])
     expect((await register('盘文亮', phone)).state, 'the own branch is told').toBe('NUMBER_SHARED')
@@ -201,14 +201,14 @@ describe('a member without an account', () => {
 // Was: nobody could change it; whoever got a new number was locked out with the old one, which a stranger has by now.
 describe('another number', () => {
   const register = async (phone: string) => {
-    const secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
-    const params = { organisationId: place.node('甲村党支部').id, memberId: randomUUID() }
+    const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
+    const params = { organisationId: testApp.node('甲村党支部').id, memberId: randomUUID() }
     await secretary.call(putMember, { params, body: memberBody({ name: '龙正华', phone }) })
     return async () => (await secretary.call(getMember, { params })).phoneMasked
   }
-  const lastTo = (phone: string) => place.messages.findLast((message) => message.phone === phone)?.text ?? ''
+  const lastTo = (phone: string) => testApp.messages.findLast((message) => message.phone === phone)?.text ?? ''
   const ask = (headers: Record<string, string>, method: 'POST' | 'PUT', url: string, payload: object) =>
-    place.house.app.inject({ method, url: `/api/me/phone${url}`, headers, payload })
+    testApp.app.http.inject({ method, url: `/api/me/phone${url}`, headers, payload })
 
   test('is proved by a code sent to it; the old one is told, opens nothing any more, and the file follows', async () => {
     const [old, now] = [number(), number()]
@@ -239,8 +239,8 @@ describe('another number', () => {
     expect(await move(member.headers, theirs)).toMatchObject({ code: 'PHONE_TAKEN' })
     const office = await enter(officer, { code: await codeFor(officer) })
     const long = sql`update platform.session set proven_at = platform.now() - interval '11 minutes' where device_id = any(${[member.deviceId, office.deviceId]}::uuid[])`
-    await place.inside((ctx) => ctx.query(long))
-    place.house.services.forget()
+    await testApp.inside((ctx) => ctx.query(long))
+    testApp.app.services.forget()
     expect(await move(office.headers, free)).toMatchObject({ code: 'PROOF_NEEDED' })
     expect(await move(member.headers, free)).toMatchObject({ code: 'PROOF_NEEDED' })
   })
@@ -251,17 +251,17 @@ describe('by password', () => {
     const phone = await newcomer()
     const { headers } = await enter(phone, { code: await codeFor(phone) })
     const set = async (payload: object) =>
-      (await place.house.app.inject({ method: 'PUT', url: '/api/me/password', headers, payload })).statusCode
+      (await testApp.app.http.inject({ method: 'PUT', url: '/api/me/password', headers, payload })).statusCode
     expect(await set({ password: 'short' })).toBe(400)
     expect(await set({ password: 'long enough 1' })).toBe(200)
     expect(await set({ password: 'long enough 2' })).toBe(200)
     // Was: a page on which the phone could remove a password, and nowhere set one.
-    const told = await place.house.app.inject({ url: `/api${listNotifications.path}`, headers })
+    const told = await testApp.app.http.inject({ url: `/api${listNotifications.path}`, headers })
     const { items } = told.json<{ items: { kind: string; href: string }[] }>()
     expect(items.find(({ kind }) => kind === 'identity.password')?.href).toBe('/me/password')
     expect(await refused({ phone, password: 'long enough 1' })).toMatchObject({ status: 401 })
     await enter(phone, { password: 'long enough 2' })
-    expect(await place.stranger.refusal(setPassword, { body: { password: 'long enough 3' } })).toMatchObject({ status: 401 })
+    expect(await testApp.stranger.refusal(setPassword, { body: { password: 'long enough 3' } })).toMatchObject({ status: 401 })
   })
 })
 
@@ -280,13 +280,13 @@ describe('devices', () => {
     const first = await enter(phone, { code: await codeFor(phone) })
     const second = await enter(phone, { code: await codeFor(phone) })
     const list = async () =>
-      (await place.house.app.inject({ method: 'GET', url: '/api/me/sessions', headers: second.headers })).json<{
+      (await testApp.app.http.inject({ method: 'GET', url: '/api/me/sessions', headers: second.headers })).json<{
         items: { id: string; current: boolean; deviceName: string }[]
       }>().items
     const sessions = await list()
     expect(sessions.map((session) => session.deviceName)).toEqual(['红米', '红米'])
     const other = sessions.find((session) => !session.current)?.id ?? ''
-    const revoke = await place.house.app.inject({ method: 'DELETE', url: `/api/me/sessions/${other}`, headers: second.headers })
+    const revoke = await testApp.app.http.inject({ method: 'DELETE', url: `/api/me/sessions/${other}`, headers: second.headers })
     expect(revoke.statusCode).toBe(200)
     expect(await status(first.headers)).toBe(401)
     expect(await status(second.headers)).toBe(200)
@@ -300,14 +300,14 @@ describe('devices', () => {
     const phone = await newcomer()
     const first = await enter(phone, { code: await codeFor(phone) })
     const again = await enter(phone, { code: await codeFor(phone) }, first.deviceId)
-    const { items } = (await place.house.app.inject({ method: 'GET', url: '/api/me/sessions', headers: again.headers })).json<{
+    const { items } = (await testApp.app.http.inject({ method: 'GET', url: '/api/me/sessions', headers: again.headers })).json<{
       items: unknown[]
     }>()
     expect(items).toHaveLength(1)
   })
 
   test('signed out is signed out', async () => {
-    const person = await place.signIn('RECORDER', '甲村党支部')
+    const person = await testApp.signIn('RECORDER', '甲村党支部')
     await person.call(signOut)
     expect(await person.refusal(me)).toMatchObject({ status: 401 })
     expect(await person.refusal(listSessions)).toMatchObject({ status: 401 })
@@ -318,16 +318,16 @@ describe('posts', () => {
   test('only the security administrator grants, below the own place, and not to oneself', async () => {
     const phone = number()
     const body = { phone, name: '某', role: 'RECORDER' as const, from: '2026-01-01', until: null }
-    const params = { organisationId: place.node('甲村党支部').id, postId: randomUUID() }
+    const params = { organisationId: testApp.node('甲村党支部').id, postId: randomUUID() }
     for (const role of ['SYSTEM_ADMIN', 'AUDITOR', 'ORG_DEPARTMENT', 'BRANCH_SECRETARY'] as const) {
-      expect(await (await place.signIn(role, '省委')).refusal(grantPost, { params, body })).toMatchObject({ status: 403 })
+      expect(await (await testApp.signIn(role, '省委')).refusal(grantPost, { params, body })).toMatchObject({ status: 403 })
     }
-    const local = await place.signIn('SECURITY_ADMIN', '乙县委')
+    const local = await testApp.signIn('SECURITY_ADMIN', '乙县委')
     expect(await local.refusal(grantPost, { params, body })).toMatchObject({ status: 404 })
     const own = number()
     await grant(own, 'SECURITY_ADMIN', { at: '省委' })
     const session = await enter(own, { code: await codeFor(own) })
-    const toOneself = await place.house.app.inject({
+    const toOneself = await testApp.app.http.inject({
       method: 'PUT',
       url: `/api/organisations/${params.organisationId}/posts/${params.postId}`,
       headers: session.headers,
@@ -337,14 +337,14 @@ describe('posts', () => {
   })
 
   test('the security administrator reads nothing of the organisations', async () => {
-    expect(await guard.refusal(getOrganisation, { params: { organisationId: place.node('省委').id } })).toMatchObject({ status: 403 })
+    expect(await guard.refusal(getOrganisation, { params: { organisationId: testApp.node('省委').id } })).toMatchObject({ status: 403 })
   })
 
   test('system, security and audit are three persons, and none of them has another office', async () => {
     const phone = await newcomer('AUDITOR')
     for (const role of ['SYSTEM_ADMIN', 'SECURITY_ADMIN', 'BRANCH_SECRETARY'] as const) {
       const asked = {
-        params: { organisationId: place.node(role === 'BRANCH_SECRETARY' ? '甲村党支部' : '省委').id, postId: randomUUID() },
+        params: { organisationId: testApp.node(role === 'BRANCH_SECRETARY' ? '甲村党支部' : '省委').id, postId: randomUUID() },
         body: { phone, name: '吴凯', role, from: '2026-01-01', until: null },
       }
       expect(await guard.refusal(grantPost, asked)).toMatchObject({ status: 409, code: 'POSTS_SEPARATE', fields: [{ path: 'body.role' }] })
@@ -358,7 +358,7 @@ describe('posts', () => {
     await grant(phone, 'RECORDER', { postId })
     const { headers } = await enter(phone, { code: await codeFor(phone) })
     const posts = async () =>
-      (await place.house.app.inject({ method: 'GET', url: '/api/me', headers })).json<{ posts: { until: string | null }[] }>().posts
+      (await testApp.app.http.inject({ method: 'GET', url: '/api/me', headers })).json<{ posts: { until: string | null }[] }>().posts
     expect(await posts()).toHaveLength(1)
     await expect(grant(number(), 'RECORDER', { postId })).rejects.toThrow('ID_TAKEN')
     await expect(grant(phone, 'RECORDER', { postId, at: '乙村党支部' })).rejects.toThrow('ID_TAKEN')
@@ -369,5 +369,5 @@ describe('posts', () => {
 })
 
 test('outside the demo no people are offered', async () => {
-  expect(await place.stranger.call(listDemoPeople)).toEqual({ zone: 'extranet', items: [] })
+  expect(await testApp.stranger.call(listDemoPeople)).toEqual({ zone: 'extranet', items: [] })
 })

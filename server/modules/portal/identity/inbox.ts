@@ -2,14 +2,14 @@ import type { z } from 'zod'
 import * as contract from '#contract/portal/notifications'
 import { listMyTasks } from '#contract/portal/tasks'
 import {
-  cannot,
+  domainError,
   channelsOf,
   chooseSms,
-  comesAfter,
+  afterCursor,
   DomainError,
   done,
   handle,
-  type Handled,
+  type RouteHandler,
   keyOfMoment,
   pageOf,
   pushKeyOf,
@@ -22,11 +22,11 @@ import {
 
 type Notification = z.output<typeof contract.Notification>
 
-export function inboxRoutes({ secrets, demo, tasks, zone }: Services): Handled[] {
+export function inboxRoutes({ secrets, demo, tasks, zone }: Services): RouteHandler[] {
   /** Nobody has a way by which the daily digest could leave the intranet. @throws DomainError NOT_IN_THIS_ZONE */
   function mustBeOutside(): void {
     if (zone === 'intranet')
-      throw cannot(
+      throw domainError(
         'NOT_IN_THIS_ZONE',
         '内网不发短信和推送，提醒请在“消息”里看。',
         'The intranet sends neither text messages nor push; read your inbox.',
@@ -37,7 +37,7 @@ export function inboxRoutes({ secrets, demo, tasks, zone }: Services): Handled[]
     handle(contract.listNotifications, async (ctx, { query }) => {
       const asked = ctx.query(sql<Notification & { key: string }>`
         select id, at, kind, title, body, because, href, read_at, ${keyOfMoment(sql`at`)} as key
-        from platform.notification where account_id = ${ctx.account.id} and ${comesAfter(query.cursor, { at: sql`at`, id: sql`id` })}
+        from platform.notification where account_id = ${ctx.account.id} and ${afterCursor(query.cursor, { at: sql`at`, id: sql`id` })}
           and ${query.asking === 'true' ? sql`kind ~ '[.]to[A-Z]'` : sql`true`}
         order by at desc, id desc limit ${query.limit + 1}`)
       const counted = ctx.last(sql<{ unread: number }>`

@@ -6,26 +6,26 @@ import { putMember, revealIdentity } from '#contract/directory/members'
 import { listNotifications } from '#contract/portal/notifications'
 import { getOrganisation, putChange } from '#contract/directory/organisations'
 import { endPost, grantPost, listPosts, putOffice } from '#contract/portal/posts'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
 import { memberBody } from '../../../test/membership.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let town: Person
 let guard: Person
 let department: Person
 const today = dayOf(new Date())
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  town = await place.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
-  guard = await place.signIn('SECURITY_ADMIN', '省委', { name: '孙静' })
-  department = await place.signIn('ORG_DEPARTMENT', '省委')
+  testApp = await createTestApp()
+  town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
+  guard = await testApp.signIn('SECURITY_ADMIN', '省委', { name: '孙静' })
+  department = await testApp.signIn('ORG_DEPARTMENT', '省委')
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
-const branch = () => ({ organisationId: place.node('甲村党支部').id })
+const branch = () => ({ organisationId: testApp.node('甲村党支部').id })
 
 async function register(name: string, phone: string | null): Promise<string> {
   const memberId = randomUUID()
@@ -55,7 +55,7 @@ const lead = (memberId: string, on = today) =>
   })
 
 const titles = async (person: Person) => {
-  await place.catchUp()
+  await testApp.catchUp()
   return (await person.call(listNotifications)).items.map(({ title }) => title.zh)
 }
 const lacking = async () => (await town.call(listPosts, { params: branch() })).secretary
@@ -67,8 +67,8 @@ const secretaries = async () =>
 // Was: the elected secretary could do nothing and heard nothing; three offices had to find out about each other, and typed the number again.
 test('the document asks for the post: the security administrator has one button, the predecessor hands over, and both hear of it', async () => {
   const [before, next] = [await register('项敏雪', '19700000101'), await register('白世志', '19700000102')]
-  const member = await place.signIn('MEMBER', '甲村党支部', { memberId: next, name: '白世志' })
-  const former = await place.signIn('BRANCH_SECRETARY', '甲村党支部', { memberId: before, name: '项敏雪' })
+  const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId: next, name: '白世志' })
+  const former = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { memberId: before, name: '项敏雪' })
   await lead(before, addDays(today, -100))
   await lead(next)
 
@@ -94,9 +94,9 @@ test('the document asks for the post: the security administrator has one button,
 
 // Was: the secretary had died, the post was ended, and nobody heard that the branch had none to plan or confirm anything.
 test('a branch that has lost its only secretary is on the first page of whoever looks after it, until there is another', async () => {
-  const at = place.node('乙村党支部')
+  const at = testApp.node('乙村党支部')
   const params = { organisationId: at.id }
-  await place.signIn('BRANCH_SECRETARY', at, { name: '陈国安' })
+  await testApp.signIn('BRANCH_SECRETARY', at, { name: '陈国安' })
   const [post] = (await town.call(listPosts, { params })).items
   await town.call(endPost, { params: { ...params, postId: post?.id ?? '' } })
   expect(await titles(town)).toContain('乙村党支部没有书记能办事了')
@@ -113,18 +113,18 @@ test('somebody without a number is secretary all the same; the page says what is
   expect(await town.refusal(putOffice, asking)).toMatchObject({ code: 'PHONE_NEEDED', detail: expect.stringContaining('手机号') as string })
   expect(await town.refusal(putOffice, { params: { ...branch(), memberId: randomUUID() } })).toMatchObject({ status: 404 })
   // Or a secretary would write down a second telephone of their own, and confirm their own records with it.
-  const secretary = await place.signIn('BRANCH_SECRETARY', '甲村党支部')
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
   const { identityNumber } = await secretary.call(revealIdentity, { params: { ...branch(), memberId }, purpose: '核对' })
   const body = memberBody({ name: '马永福', identityNumber, phone: '19700000108', version: 1 })
   expect(await secretary.refusal(putMember, { params: { ...branch(), memberId }, body })).toMatchObject({ code: 'AGREEMENT_NEEDED' })
   // Was: a number written into a file made whoever signs in with it that member, before anybody had agreed.
-  const { identity } = place.house.services
+  const { identity } = testApp.app.services
   const clerk = { id: randomUUID(), name: '张会计', phone: '19900000777', subjectId: null }
-  await place.inside((ctx) => identity.ensureAccount(ctx, clerk))
+  await testApp.inside((ctx) => identity.ensureAccount(ctx, clerk))
   const other = await register('马永寿', clerk.phone)
   await lead(other)
   expect(await town.refusal(putOffice, { params: { ...branch(), memberId: other } })).toMatchObject({ code: 'PHONE_NEEDED' })
-  const [account] = await place.inside((ctx) =>
+  const [account] = await testApp.inside((ctx) =>
     ctx.query(sql<{ of: string | null }>`select subject_id as of from platform.account where id = ${clerk.id}`),
   )
   expect(account).toEqual({ of: null })
@@ -133,7 +133,7 @@ test('somebody without a number is secretary all the same; the page says what is
 // Was: the document opened an account without any post: the new secretary signed in to an empty app.
 test('whoever gets an account by an office reads the life of their own branch from the first day', async () => {
   const posts = (memberId: string) =>
-    place.inside((ctx) =>
+    testApp.inside((ctx) =>
       ctx.query(sql<{ role: string }>`
         select p.role from platform.post p join platform.account a on a.id = p.account_id where a.subject_id = ${memberId} order by p.role`),
     )

@@ -11,18 +11,18 @@ import { phoneOf } from '#modules/directory/members'
 import { type Elected, type SeatHeld, seatsOf } from '#modules/directory/organisations'
 import {
   accountsOf,
-  cannot,
+  domainError,
   type Context,
   DomainError,
-  mustAgree,
+  requireApproval,
   type Node,
   notify,
   type Post,
   type Projection,
   type Services,
   sql,
-  takeBack,
-  tell,
+  retractNotifications,
+  notifyAll,
 } from '#platform'
 import { dayOf, maskPhone } from '#rules'
 import { settleIn } from './phoneNumbers.ts'
@@ -58,7 +58,7 @@ async function accountOf(ctx: Context, services: Services, { memberId, name }: S
     await settleIn(ctx, services, made, memberId, organisationId)
     return made
   }
-  throw cannot(
+  throw domainError(
     'PHONE_NEEDED',
     `${name}还不能登录：请先在党员信息里填上${name}本人的手机号；这个号码已经有别的账号，就请安全管理员直接授予岗位。`,
     `${name} cannot sign in yet: enter their own telephone number in the member's record first. If that number has an account already, the security administrator gives the post directly.`,
@@ -100,7 +100,7 @@ export async function give(
   const names = former.map(({ name }) => name)
   const phone = maskPhone(await identity.phoneOf(ctx, accountId))
   if (!isElected)
-    await mustAgree(ctx, services, {
+    await requireApproval(ctx, services, {
       operation: putOffice,
       needs: 'grant:post',
       node,
@@ -128,7 +128,7 @@ const beginKey = (nodeId: string) => `identity.toBegin:${nodeId}`
 export const takeBackFirstSteps: Projection = {
   name: 'identity.takeBackFirstSteps',
   listens: ['meetings.gathering.planned'],
-  apply: (ctx, events) => takeBack(ctx, [...new Set(events.map(({ nodeId }) => beginKey(nodeId)))]),
+  apply: (ctx, events) => retractNotifications(ctx, [...new Set(events.map(({ nodeId }) => beginKey(nodeId)))]),
   async reset() {},
 }
 
@@ -172,7 +172,7 @@ async function giveRecords(ctx: Context, services: Services, node: Node, seat: S
   refuseSeparate(posts, 'RECORDER')
   const postId = await services.identity.putPost(ctx, { accountId, role: 'RECORDER', nodeId: node.id })
   ctx.audit({ operation: putOffice.id, county: node.county, subjectId: accountId, rows: 1 })
-  await tell(ctx, [accountId], {
+  await notifyAll(ctx, [accountId], {
     kind: 'identity.post',
     title: { zh: `您担任${node.name}的${roles.RECORDER.zh}`, en: `You are ${roles.RECORDER.en.toLowerCase()} at ${node.name}` },
     body: { zh: '您是组织委员，支部的记录由您来记。', en: 'Your seat in the committee keeps the records of the branch.' },
@@ -210,7 +210,7 @@ export async function giveToRegistered(ctx: Context, services: Services, node: N
   await give(ctx, services, node, without.memberId).catch(keptBack)
   const accountId = (await accountsOf(ctx, [without.memberId])).get(without.memberId)
   if (accountId === undefined) return
-  await tell(ctx, [accountId], {
+  await notifyAll(ctx, [accountId], {
     kind: 'identity.post',
     title: { zh: `您是${node.name}的书记`, en: `You are the secretary of ${node.name}` },
     body: {

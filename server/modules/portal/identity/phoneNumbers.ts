@@ -6,7 +6,7 @@ import { welcomeGuests } from '#modules/party-life/floating'
 import { keepOwnPhone, membersWithNumber } from '#modules/directory/members'
 import { findNode } from '#modules/directory/organisations'
 import { personOf } from '#modules/directory/persons'
-import { type Context, inNameOf, type Services, tell, wrong } from '#platform'
+import { type Context, onBehalfOf, type Services, notifyAll, validationError } from '#platform'
 import { maskPhone } from '#rules'
 
 /** Whoever has an account reads the life of the branch they belong to, and of a host that had taken them in before. */
@@ -19,7 +19,7 @@ export async function settleIn(ctx: Context, services: Services, accountId: stri
 
 /** Said only to whoever has the telephone; the code stays good. */
 const whichMember = () =>
-  wrong(
+  validationError(
     'WHICH_MEMBER',
     'body.idEnd',
     '登记这个手机号的不止一人，请再填您身份证号的后四位。',
@@ -48,7 +48,7 @@ export async function openFor(
   if (member === undefined || another !== undefined || branch === undefined) return undefined
   const id = await identity.openAccount(ctx, { name: member.name, phone, subjectId: member.id })
   if (id === undefined) return undefined
-  await ctx.as(inNameOf({ id, name: member.name, subjectId: member.id, provenAt: ctx.now.toISOString() }), async (own) => {
+  await ctx.as(onBehalfOf({ id, name: member.name, subjectId: member.id, provenAt: ctx.now.toISOString() }), async (own) => {
     await settleIn(own, services, id, member.id, branch.id)
     own.audit({ operation: 'identity.signIn', county: branch.county, subjectId: member.id, rows: 1 })
   })
@@ -63,12 +63,12 @@ export async function isSamePerson(ctx: Context, services: Services, accountId: 
   const person = await personOf(ctx, services, accountId)
   if (person === undefined) return true
   const { id: personId, end } = person
-  const ends = end === null ? await ctx.as(inNameOf({ id: accountId, personId }), (own) => endsInCases(own, services, personId)) : [end]
+  const ends = end === null ? await ctx.as(onBehalfOf({ id: accountId, personId }), (own) => endsInCases(own, services, personId)) : [end]
   if (ends.length === 0) return true
   if (idEnd !== undefined) return ends.includes(idEnd.toUpperCase())
   const whose = end === null ? '您申请办事时写的' : ''
   const zh = `这部手机是第一次用。为确认是您本人，请再填${whose}身份证号的后四位。`
-  throw wrong(
+  throw validationError(
     'WHICH_MEMBER',
     'body.idEnd',
     zh,
@@ -78,7 +78,7 @@ export async function isSamePerson(ctx: Context, services: Services, accountId: 
 
 async function openResident(ctx: Context, { identity }: Services, phone: string, name: string | undefined) {
   if (name === undefined) {
-    throw wrong('NEW_HERE', 'body.name', '第一次使用，请再填您的姓名。', 'You are here for the first time: add your name.')
+    throw validationError('NEW_HERE', 'body.name', '第一次使用，请再填您的姓名。', 'You are here for the first time: add your name.')
   }
   const id = await identity.openAccount(ctx, { name, phone, subjectId: null })
   if (id !== undefined) ctx.audit({ operation: 'identity.signIn', county: '000000', subjectId: id, rows: 1 })
@@ -100,7 +100,7 @@ export async function changePhone(ctx: Context, services: Services, phone: strin
   if (before === phone) return
   if ((await identity.findAccount(ctx, phone)) !== undefined) {
     const zh = '这个号码已经用来登录另一个账号，请换一个号码，或联系支部书记。'
-    throw wrong(
+    throw validationError(
       'PHONE_TAKEN',
       'body.phone',
       zh,
@@ -112,7 +112,7 @@ export async function changePhone(ctx: Context, services: Services, phone: strin
   ctx.audit({ operation: 'identity.changePhone', county: ctx.caller.post?.node.county ?? '000000', subjectId: id, rows: 1 })
   const masked = maskPhone(phone)
   await outgoing.write(ctx, id, before, smsContent('PHONE_CHANGED', maskedNumberValues(phone)), aDay)
-  await tell(ctx, [id], {
+  await notifyAll(ctx, [id], {
     kind: 'identity.phone',
     title: { zh: `您以后用${masked}登录`, en: `You sign in with ${masked} from now on` },
     body: {

@@ -8,23 +8,23 @@ import { apart, innerRoles, isAgency, isCommittee, type Role, roles } from '#con
 import { hasMembers, memberWith } from '#modules/directory/members'
 import { directlyBelow } from '#modules/directory/organisations'
 import {
-  cannot,
+  domainError,
   type Context,
   DomainError,
-  mustAgree,
+  requireApproval,
   type Node,
   type Post,
-  type Sentence,
+  type LocalizedText,
   type Services,
   sql,
-  tell,
-  wrong,
+  notifyAll,
+  validationError,
 } from '#platform'
 import { maskPhone } from '#rules'
 import { settleIn } from './phoneNumbers.ts'
 import { seekNext } from './successors.ts'
 
-export function roleNameAt(role: Role, node: Pick<Node, 'kind'>): Sentence {
+export function roleNameAt(role: Role, node: Pick<Node, 'kind'>): LocalizedText {
   // The guests of a committee are those with a seat in it.
   const { zh, en } = role === 'GUEST' && isCommittee(node) ? { zh: '班子成员', en: 'Member of the committee' } : roles[role]
   return { zh, en }
@@ -61,7 +61,7 @@ const ofAgencies: readonly Role[] = ['AGENCY_HEAD', 'CASE_OFFICER']
 const plainBranches = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'GROUP']
 
 /** Why this role cannot be held at this node; undefined when it can. */
-export function findPlaceError(node: Node, role: Role): Sentence | undefined {
+export function findPlaceError(node: Node, role: Role): LocalizedText | undefined {
   if (isAgency(node) === ofAgencies.includes(role) && (!plainBranches.includes(node.kind) || ofBranches.includes(role))) return undefined
   const [instead, orElse] = isAgency(node)
     ? ['请选办事机构的岗位', 'choose a post of an agency']
@@ -104,7 +104,7 @@ export async function grant(
 ): Promise<z.output<typeof PostShape>> {
   const { role, from, until } = body
   if (services.zone !== 'intranet' && innerRoles.includes(role))
-    throw wrong('INVALID', 'body.role', '这个岗位只在内网授予。', 'That post is granted on the intranet only.')
+    throw validationError('INVALID', 'body.role', '这个岗位只在内网授予。', 'That post is granted on the intranet only.')
   const { name, phone } = await personOf(ctx, services, body)
   if (until !== null && until < from) throw new DomainError('INVALID', { fields: [{ path: 'body.until', message: endsBeforeItBegins }] })
   const { identity } = services
@@ -133,7 +133,7 @@ export async function grant(
     // Whose number it is, not what was typed: the other person must know whom they agree to.
     const known = await ctx.get(sql<{ name: string }>`select name from platform.account where id = ${accountId}`)
     const unproven = subjectId === null ? { zh: '，姓名未经核实', en: ', the name is not proven' } : { zh: '', en: '' }
-    await mustAgree(ctx, services, {
+    await requireApproval(ctx, services, {
       operation: grantPost,
       needs: 'agree:post',
       node,
@@ -152,7 +152,7 @@ export async function grant(
   ctx.audit({ operation: 'identity.grantPost', county: node.county, subjectId: accountId, rows: 1 })
   ctx.after(() => services.forget(accountId))
   const { zh, en } = roles[role]
-  await tell(ctx, [accountId], {
+  await notifyAll(ctx, [accountId], {
     kind: 'identity.post',
     title: { zh: `您担任${node.name}的${zh}`, en: `You are ${en.toLowerCase()} at ${node.name}` },
     body: { zh: `从${from}起。由${ctx.account.name}办理。`, en: `From ${from} on. Done by ${ctx.account.name}.` },
@@ -164,13 +164,13 @@ export async function grant(
 }
 
 const toOneself = () =>
-  cannot(
+  domainError(
     'SAME_PERSON',
     '不能给自己授予岗位，请由另一名安全管理员办理。',
     'Nobody grants a post to oneself; ask another security administrator.',
   )
 
-const roleField = ({ zh, en }: Sentence) => [{ path: 'body.role', message: `${zh} / ${en}` }]
+const roleField = ({ zh, en }: LocalizedText) => [{ path: 'body.role', message: `${zh} / ${en}` }]
 
 /** @throws DomainError POSTS_SEPARATE when somebody with these posts cannot have this one */
 export function refuseSeparate(posts: readonly { role: Role }[], wanted: Role): void {
@@ -179,7 +179,7 @@ export function refuseSeparate(posts: readonly { role: Role }[], wanted: Role): 
 }
 
 /** Why the holder of these posts cannot have this one; undefined when they can. */
-export function findSeparationError(posts: readonly { role: Role }[], wanted: Role): Sentence | undefined {
+export function findSeparationError(posts: readonly { role: Role }[], wanted: Role): LocalizedText | undefined {
   const held = posts.find((post) => excludes(post.role, wanted))?.role
   if (held === undefined) return undefined
   return {

@@ -7,27 +7,27 @@ import { smsContent } from '#contract/administration/smsTemplates'
 import { membersWithNumber, ownCounties } from '#modules/directory/members'
 import { countiesOf } from '#modules/directory/persons'
 import {
-  attempt,
+  rateLimit,
   type Call,
-  cannot,
+  domainError,
   type Claimant,
   type Context,
   DomainError,
   handle,
-  type Handled,
+  type RouteHandler,
   handleInSteps,
   hashPassword,
   isPassword,
   knownCookie,
-  listLooks,
+  listAccessLog,
   refused,
   type Services,
   sessionCookie,
   sessionDays,
   type SmsLimits,
   sql,
-  tell,
-  type Within,
+  notifyAll,
+  type RunInTransaction,
 } from '#platform'
 import { nameOfAct } from './auditActions.ts'
 import { changePhone, isSamePerson, openFor } from './phoneNumbers.ts'
@@ -87,7 +87,7 @@ async function changePassword(ctx: Context, { identity, forget }: Services, hash
   await identity.setPassword(ctx, hashed)
   const county = ctx.caller.post?.node.county ?? '000000'
   ctx.audit({ operation: hashed === null ? 'identity.removePassword' : 'identity.setPassword', county, subjectId: ctx.account.id, rows: 1 })
-  await tell(ctx, [ctx.account.id], {
+  await notifyAll(ctx, [ctx.account.id], {
     kind: 'identity.password',
     title:
       hashed === null
@@ -105,20 +105,20 @@ async function changePassword(ctx: Context, { identity, forget }: Services, hash
   return { done: true as const }
 }
 
-export function routes(services: Services): Handled[] {
+export function routes(services: Services): RouteHandler[] {
   const { identity, proofs, outgoing, demo } = services
 
   /** @throws DomainError NOT_IN_THIS_ZONE on a real intranet, where a password is the only way in; SMS_NOT_CONFIGURED without a provider */
   async function mustHaveCodes(ctx: Context): Promise<SmsLimits> {
     if (services.zone === 'intranet' && !demo)
-      throw cannot(
+      throw domainError(
         'NOT_IN_THIS_ZONE',
         '内网不发短信，只用密码登录。还没有密码或忘了密码，请找运维人员领取。',
         'The intranet sends no text messages; people sign in by password. Whoever runs it hands you one.',
       )
     const limits = await outgoing.limits(ctx)
     if (limits === undefined)
-      throw cannot(
+      throw domainError(
         'SMS_NOT_CONFIGURED',
         '本平台尚未开通短信服务，请使用密码。首次登录或忘记密码，请向管理员领取激活码。',
         'SMS is not set up yet. Use your password. For a first sign-in or a forgotten password, ask an administrator for an activation code.',
@@ -157,7 +157,7 @@ export function routes(services: Services): Handled[] {
 
   /** Made-up numbers are no way to use up the gateway, nor to bother strangers. */
   const mayBeNew = (ctx: Context, network: string): Promise<boolean> =>
-    attempt(ctx, 'new-number', services.secrets.passing('network', network), newNumbersAnHour, 3600).then(
+    rateLimit(ctx, 'new-number', services.secrets.passing('network', network), newNumbersAnHour, 3600).then(
       () => true,
       () => false,
     )
@@ -181,7 +181,7 @@ export function routes(services: Services): Handled[] {
       password,
       ...says
     }: { code?: string | undefined; password?: string | undefined; idEnd?: string | undefined; name?: string | undefined },
-    within: Within,
+    within: RunInTransaction,
   ) {
     if (code !== undefined) {
       return within(async (ctx) => {
@@ -257,7 +257,7 @@ export function routes(services: Services): Handled[] {
       return changePassword(ctx, services, null)
     }),
     handle(contract.requestNewPhone, async (ctx, call) => {
-      await attempt(ctx, 'new-phone', services.secrets.passing('account', ctx.account.id), newPhonesADay, 86_400)
+      await rateLimit(ctx, 'new-phone', services.secrets.passing('account', ctx.account.id), newPhonesADay, 86_400)
       return sendCode(ctx, call.body.phone, call)
     }),
     handle(contract.changePhone, async (ctx, call) => {
@@ -285,8 +285,8 @@ export function routes(services: Services): Handled[] {
           : [...new Set([home.county, ...(await ownCounties(ctx))])].map((county) => ({ county, id: subjectId }))),
         ...(personId === null ? [] : (await countiesOf(ctx)).map((county) => ({ county, id: personId }))),
       ]
-      const looks: Awaited<ReturnType<typeof listLooks>> = []
-      for (const { county, id } of records) looks.push(...(await listLooks(ctx, county, id)))
+      const looks: Awaited<ReturnType<typeof listAccessLog>> = []
+      for (const { county, id } of records) looks.push(...(await listAccessLog(ctx, county, id)))
       looks.sort((a, b) => (a.at < b.at ? 1 : -1))
       return {
         items: looks.map(({ postRole, ...look }) => ({

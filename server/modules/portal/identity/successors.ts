@@ -1,6 +1,6 @@
 /** A branch whose last secretary has left the post: somebody has to be the next. */
-import { whoElse } from '#modules/directory/organisations'
-import { type Context, holdersOf, type Node, takeBack, tell } from '#platform'
+import { listAlternateApprovers } from '#modules/directory/organisations'
+import { type Context, holdersOf, type Node, retractNotifications, notifyAll } from '#platform'
 
 /** Kinds that are led by a 支部书记. */
 export const led = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GENERAL_BRANCH']
@@ -10,8 +10,8 @@ export const succeedKey = (nodeId: string) => `identity.toSucceed:${nodeId}`
 /** When nobody is left who can act for a branch, whoever looks after it is asked for the next, until there is one. */
 export async function seekNext(ctx: Context, node: Node): Promise<void> {
   if (!led.includes(node.kind)) return
-  if ((await holdersOf(ctx, node.id, ['BRANCH_SECRETARY'])).length > 0) return takeBack(ctx, [succeedKey(node.id)])
-  await tell(ctx, await whoElse(ctx, node, 'change:organisation', { accounts: [] }), {
+  if ((await holdersOf(ctx, node.id, ['BRANCH_SECRETARY'])).length > 0) return retractNotifications(ctx, [succeedKey(node.id)])
+  await notifyAll(ctx, await listAlternateApprovers(ctx, node, 'change:organisation', { accounts: [] }), {
     kind: 'identity.toSucceed',
     title: { zh: `${node.name}没有书记能办事了`, en: `Nobody can act as secretary of ${node.name} any more` },
     body: {

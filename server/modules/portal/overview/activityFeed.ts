@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { Happening as Shape } from '#contract/portal/overview'
 import { aboutGatherings } from '#modules/party-life/meetings'
-import { namesOf, superiorsOf, trailOf } from '#modules/directory/organisations'
+import { namesOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import { type Context, type Event, type RawBuilder, sql } from '#platform'
 import { isTold, sentenceOf } from './messages.ts'
 
@@ -37,7 +37,7 @@ export async function recordHappenings(ctx: Context, events: readonly Tellable[]
       type: event.type,
       organisation_id: event.nodeId,
       organisation_name: name,
-      trail: trailOf(event.path, superiors)
+      trail: ancestorsOf(event.path, superiors)
         .map((superior) => superior.name)
         .join(' › '),
       gathering_id: gathering?.id ?? null,

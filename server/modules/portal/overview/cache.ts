@@ -4,7 +4,7 @@
  */
 import type { z } from 'zod'
 import type { Overview } from '#contract/portal/overview'
-import { type Context, type Node, standingOf } from '#platform'
+import { type Context, type Node, projectionStatus } from '#platform'
 import { dayOf } from '#rules'
 import { count, type Counted } from './read.ts'
 import { rollupsName } from './records.ts'
@@ -25,7 +25,7 @@ export class RememberedOverviews {
 
   /** @param month `2026-03`; the running month unless told @throws DomainError NOT_FOUND */
   async get(ctx: Context, node: Node, month: string | undefined): Promise<z.output<typeof Overview>> {
-    const { lag, mark } = await standingOf(ctx, rollupsName)
+    const { lag, mark } = await projectionStatus(ctx, rollupsName)
     const asOf = freshness(ctx, lag)
     const today = dayOf(ctx.now)
     const chosen = month ?? today.slice(0, 7)

@@ -3,29 +3,29 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { putRegistration, takeStep } from '#contract/party-life/floating'
 import { getOverview } from '#contract/portal/overview'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { departure, today } from '../../../test/floating.ts'
 import { registerMembers } from '../../../test/membership.ts'
 
-let house: OpenTestHouse
+let testApp: TestApp
 let admin: Person
 const away = { 甲村党支部: 2, 乙村党支部: 9, 丙村党支部: 8 }
 
 const seenBy = async (person: Person, name: string) => {
-  const { measures, children } = await person.call(getOverview, { params: { organisationId: house.node(name).id } })
+  const { measures, children } = await person.call(getOverview, { params: { organisationId: testApp.node(name).id } })
   return { sum: measures.floating, parts: Object.fromEntries(children.map((child) => [child.shortName, child.measures.floating])) }
 }
 
 beforeAll(async () => {
-  house = await openTestHouse()
-  admin = await house.signIn('ORG_DEPARTMENT', '省委')
+  testApp = await createTestApp()
+  admin = await testApp.signIn('ORG_DEPARTMENT', '省委')
   for (const [branch, count] of Object.entries(away)) {
-    const secretary = await house.signIn('BRANCH_SECRETARY', branch)
-    await registerMembers(secretary, house.node(branch), count, { mobility: 'FLOW_OUT', flowDestination: '浙江' })
+    const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
+    await registerMembers(secretary, testApp.node(branch), count, { mobility: 'FLOW_OUT', flowDestination: '浙江' })
   }
-  await house.catchUp()
+  await testApp.catchUp()
 })
-afterAll(() => house.close())
+afterAll(() => testApp.close())
 
 test('sums that are large enough are shown', async () => {
   expect(await seenBy(admin, '省委')).toEqual({ sum: 19, parts: { 甲县委: 11, 乙县委: 8 } })
@@ -38,21 +38,21 @@ test('a small number is hidden together with the one that would give it away', a
 
 test('and opening the one that was hidden for the other’s sake does not show it', async () => {
   expect((await seenBy(admin, '乙村党支部')).sum).toBeNull()
-  const townAdmin = await house.signIn('COMMITTEE_ADMIN', '甲镇党委')
+  const townAdmin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
   expect((await seenBy(townAdmin, '乙村党支部')).sum).toBeNull()
 })
 
 test('in the own branch everybody knows who is away', async () => {
   for (const branch of ['甲村党支部', '乙村党支部'] as const) {
-    expect((await seenBy(await house.signIn('BRANCH_SECRETARY', branch), branch)).sum).toBe(away[branch])
+    expect((await seenBy(await testApp.signIn('BRANCH_SECRETARY', branch), branch)).sum).toBe(away[branch])
   }
 })
 
 test('whoever has looked before: each reader is shown what is theirs', async () => {
-  const secretary = await house.signIn('BRANCH_SECRETARY', '乙村党支部')
-  await house.catchUp()
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
+  await testApp.catchUp()
   const trailOf = async (person: Person) =>
-    (await person.call(getOverview, { params: { organisationId: house.node('乙村党支部').id } })).trail.map(({ name }) => name)
+    (await person.call(getOverview, { params: { organisationId: testApp.node('乙村党支部').id } })).trail.map(({ name }) => name)
   for (const time of ['first', 'again']) {
     expect((await seenBy(admin, '乙村党支部')).sum).toBeNull()
     expect((await seenBy(secretary, '乙村党支部')).sum, time).toBe(9)
@@ -63,14 +63,14 @@ test('whoever has looked before: each reader is shown what is theirs', async () 
 
 // Was: nothing said that a file had changed, and the province read 0 until the nightly repair.
 test('whoever is registered out is counted at once, and whoever has come back no more', async () => {
-  const secretary = await house.signIn('BRANCH_SECRETARY', '丙村党支部')
-  const [memberId = ''] = await house.addMembers('丙村党支部', 1)
-  await house.catchUp()
-  const params = { organisationId: house.node('丙村党支部').id, registrationId: randomUUID() }
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', '丙村党支部')
+  const [memberId = ''] = await testApp.addMembers('丙村党支部', 1)
+  await testApp.catchUp()
+  const params = { organisationId: testApp.node('丙村党支部').id, registrationId: randomUUID() }
   await secretary.call(putRegistration, { params, body: departure(memberId) })
-  await house.catchUp()
+  await testApp.catchUp()
   expect(await seenBy(admin, '省委')).toMatchObject({ sum: 20 })
   await secretary.call(takeStep, { params: { ...params, stepId: randomUUID() }, body: { action: 'RETURN', on: today } })
-  await house.catchUp()
+  await testApp.catchUp()
   expect(await seenBy(admin, '省委')).toMatchObject({ sum: 19 })
 })

@@ -7,31 +7,31 @@ import { listCases, openMyCase } from '#contract/core/cases'
 import { listReports } from '#contract/public-services/dispatch'
 import { caseMeasureNames, reportMeasureNames, systems } from '#contract/portal/measures'
 import { countCases, getGovernance, getOverview } from '#contract/portal/overview'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { setClock, sql } from '#platform'
 import { procedures } from '#procedures/definitions'
 import { aboutPerson } from '#procedures/reports'
 import { addDays, addMonths, dayOf } from '#rules'
 import { chosen, type Desk, deskAt, deskOf, fillOffices } from '../../../test/offices.ts'
-import { doAdded, doWhole } from '../../../test/passTime.ts'
+import { runQueuedJobs, runJobToEnd } from '../../../test/passTime.ts'
 import { city, community, report, township } from '../../../test/reporting.ts'
 import { findDrift } from './index.ts'
 
 const [province, prefecture, otherTownship, thirdTownship] = ['530000000000', '532300000000', '532301101000', '532301103000']
-let place: OpenTestHouse
+let testApp: TestApp
 let desks: Record<'governor' | 'mayor' | 'centre' | 'urban' | 'emergency' | 'town' | 'department' | 'committee' | 'secretary', Desk>
 /** Early in a month, so that the hours that pass stay in it. */
 const begins = Date.parse(`${addMonths(`${dayOf(new Date()).slice(0, 7)}-01`, 1).slice(0, 7)}-12T10:00+08:00`)
 
 async function assigned(more: Parameters<typeof report>[1], category = 'E0102'): Promise<string> {
-  const { id } = await report(place.stranger, more)
+  const { id } = await report(testApp.stranger, more)
   await desks.centre.take(id, 'dispatch', { category, ownership: 'PUBLIC', to: 'URBAN' })
   return id
 }
 
 beforeAll(async () => {
   setClock(new Date(begins))
-  place = await openTestHouse([
+  testApp = await createTestApp([
     { name: '省委', kind: 'LOCAL_COMMITTEE', above: null, county: '530000' },
     { name: '州委', kind: 'LOCAL_COMMITTEE', above: '省委', county: '532300' },
     { name: '市委', kind: 'LOCAL_COMMITTEE', above: '州委', county: '532301' },
@@ -39,16 +39,16 @@ beforeAll(async () => {
     { name: '社区党支部', kind: 'BRANCH', above: '镇党委', county: '532301', areaCode: community },
     { name: '公路局党委', kind: 'GRASSROOTS_COMMITTEE', above: '省委', county: '530000' },
   ])
-  await fillOffices(place)
-  const party = async (role: Parameters<OpenTestHouse['signIn']>[0], name: string) =>
-    deskOf(await place.signIn(role, name), place.node(name).id)
+  await fillOffices(testApp)
+  const party = async (role: Parameters<TestApp['signIn']>[0], name: string) =>
+    deskOf(await testApp.signIn(role, name), testApp.node(name).id)
   desks = {
-    governor: await deskAt(place, '王省长', province, undefined, 'AGENCY_HEAD'),
-    mayor: await deskAt(place, '张市长', city, undefined, 'AGENCY_HEAD'),
-    centre: await deskAt(place, '起晓燕', city, 'ANY'),
-    urban: await deskAt(place, '罗有才', city, 'URBAN'),
-    emergency: await deskAt(place, '杨晓东', city, 'EMERGENCY'),
-    town: await deskAt(place, '李建明', township),
+    governor: await deskAt(testApp, '王省长', province, undefined, 'AGENCY_HEAD'),
+    mayor: await deskAt(testApp, '张市长', city, undefined, 'AGENCY_HEAD'),
+    centre: await deskAt(testApp, '起晓燕', city, 'ANY'),
+    urban: await deskAt(testApp, '罗有才', city, 'URBAN'),
+    emergency: await deskAt(testApp, '杨晓东', city, 'EMERGENCY'),
+    town: await deskAt(testApp, '李建明', township),
     department: await party('ORG_DEPARTMENT', '省委'),
     committee: await party('COMMITTEE_ADMIN', '镇党委'),
     secretary: await party('BRANCH_SECRETARY', '社区党支部'),
@@ -56,15 +56,15 @@ beforeAll(async () => {
   const { town, urban, secretary } = desks
   for (const level of ['ROUTINE', 'III']) await town.open('event', { what: '塌方', where: '路上', kind: 'NATURAL', source: 'CALL', level })
   await town.open('handover', { happened: '无事' })
-  const [memberId = ''] = await place.addMembers('社区党支部', 1)
-  const member = await place.signIn('MEMBER', '社区党支部', { memberId })
+  const [memberId = ''] = await testApp.addMembers('社区党支部', 1)
+  const member = await testApp.signIn('MEMBER', '社区党支部', { memberId })
   const today = dayOf(new Date())
   const ask = (procedure: string, answers: Record<string, unknown>) =>
     member.call(openMyCase, { params: { caseId: randomUUID() }, body: { procedure, version: 1, answers } })
   await secretary.take((await ask('room-loan', { purpose: '写春联', usedOn: today })).id, 'lend')
   await ask('room-loan', { purpose: '排节目', usedOn: today })
   await ask('volunteer-hours', {
-    community: await chosen(place, secretary.organisationId),
+    community: await chosen(testApp, secretary.organisationId),
     what: '扫雪',
     day: addDays(today, -1),
     hours: 2,
@@ -78,24 +78,29 @@ beforeAll(async () => {
     [otherTownship, 5],
     [thirdTownship, 2],
   ] as const)
-    for (let n = 0; n < many; n += 1) await report(place.stranger, { areaCode })
-  await report(place.stranger, { category: aboutPerson, what: '有人收礼' })
-  await place.catchUp()
+    for (let n = 0; n < many; n += 1) await report(testApp.stranger, { areaCode })
+  await report(testApp.stranger, { category: aboutPerson, what: '有人收礼' })
+  await testApp.catchUp()
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const board = ({ person, organisationId: own }: Desk, organisationId = own) => person.call(getGovernance, { params: { organisationId } })
 const today = ({ person, organisationId }: Desk) => person.call(countCases, { params: { organisationId } })
 const counted = (lines: Awaited<ReturnType<typeof board>>['systems']) =>
   Object.fromEntries(lines.flatMap(({ code, figures }) => (figures.opened > 0 ? [[code, figures]] : [])))
-const drift = () => place.inside((ctx) => findDrift(ctx))
+const drift = () => testApp.inside((ctx) => findDrift(ctx))
 
 const command = { open: 3, late: 0, opened: 3, closed: 0 }
 const branch = { open: 1, late: 0, opened: 2, closed: 1 }
 
 test('an area has the cases of both trees, whoever looks; neither a complaint nor what is voluntary is among them', async () => {
   const { governor, mayor, department } = desks
-  for (const seen of [await board(governor), await board(mayor), await board(department), await board(department, place.node('市委').id)]) {
+  for (const seen of [
+    await board(governor),
+    await board(mayor),
+    await board(department),
+    await board(department, testApp.node('市委').id),
+  ]) {
     expect(counted(seen.systems)).toEqual({ command, branch })
     expect(seen.reports).toEqual({ received: 14, open: 14, late: 0, repeated: 1 })
   }
@@ -138,19 +143,19 @@ test('few reports of a township are not shown, nor what would give them away, fr
 })
 
 test('a report whose place is corrected is counted there; until its event is read that is no drift', async () => {
-  const { id } = await report(place.stranger, { areaCode: thirdTownship })
-  await place.catchUp()
-  await desks.centre.take(id, 'relocate', { station: await chosen(place, agencyId(community)) })
+  const { id } = await report(testApp.stranger, { areaCode: thirdTownship })
+  await testApp.catchUp()
+  await desks.centre.take(id, 'relocate', { station: await chosen(testApp, agencyId(community)) })
   expect(await drift()).toEqual([])
-  await place.catchUp()
+  await testApp.catchUp()
   expect(await drift()).toEqual([])
   expect((await board(desks.committee)).reports?.received).toBe(8)
 })
 
 test('what had minutes or hours counts as late within the minute', async () => {
   setClock(new Date(begins + 13 * 3_600_000))
-  await doWhole(place.house, 'cases.keepMinutes')
-  await place.catchUp()
+  await runJobToEnd(testApp.app, 'cases.keepMinutes')
+  await testApp.catchUp()
   const { reports, own } = await board(desks.mayor)
   expect(reports?.late).toBeGreaterThan(0)
   expect(own['command']?.late).toBeGreaterThan(0)
@@ -178,7 +183,7 @@ test.each([
 
 test('a department has the cases it had a hand in; above the counties reports are only counted', async () => {
   expect((await today(desks.emergency)).systems[0]?.figures.opened).toBe(1)
-  const idle = await today(await deskAt(place, '钱晓敏', city, 'LABOUR'))
+  const idle = await today(await deskAt(testApp, '钱晓敏', city, 'LABOUR'))
   expect(idle.systems, 'its own line stands there before it has a case').toMatchObject([{ code: 'talent', figures: { open: 0 } }])
   for (const desk of [desks.governor, desks.department])
     expect((await today(desk)).reports).toMatchObject({ figures: { open: 15 }, opens: false })
@@ -193,16 +198,16 @@ test('a head sees that an office below has a case of its own, and nothing of wha
 test('an installation that was counted the old way has the new counters after its upgrade', async () => {
   const before = await board(desks.governor)
   const upgrade = await readFile(new URL('migrations/006_by_procedure.sql', import.meta.url), 'utf8')
-  await place.inside(async (ctx) => {
+  await testApp.inside(async (ctx) => {
     await ctx.query(sql`delete from overview.rollup where measure ~ '^(cases|reports)[.]'`)
     await ctx.query(sql`
       update overview.own set numbers = numbers - array(select key from jsonb_object_keys(numbers) key where key ~ '^(cases|reports)[.]')`)
     await ctx.query(sql.raw(upgrade))
   })
   expect(await drift(), 'the check after every test file sees them').not.toEqual([])
-  await doAdded(place.house, 'overview.countAgain')
+  await runQueuedJobs(testApp.app, 'overview.countAgain')
   expect({ ...(await board(desks.governor)), asOf: null }).toEqual({ ...before, asOf: null })
-  expect(await place.inside((ctx) => ctx.query(sql`select from overview.drift`))).toEqual([])
+  expect(await testApp.inside((ctx) => ctx.query(sql`select from overview.drift`))).toEqual([])
 })
 
 test('a system names procedures that exist, each once', () => {

@@ -5,8 +5,8 @@ import { countHandled, figuresOf, isDepartment, isNamedBy } from '#modules/core/
 import type { ReturnsOf } from '#contract/operation'
 import type { countCases, Governance, SystemFigures } from '#contract/portal/overview'
 import { isAgency } from '#contract/roles'
-import { locate, superiorsOf, trailOf } from '#modules/directory/organisations'
-import { type Context, type Node, standingOf } from '#platform'
+import { locate, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
+import { type Context, type Node, projectionStatus } from '#platform'
 import { countSeen, isCentre, reportFiguresOf } from '#modules/public-services/reports'
 import { dayOf } from '#rules'
 import { type Area, type Head, isHeadOf, ledBy, officeOf, shownReports } from './areas.ts'
@@ -65,7 +65,7 @@ async function placesBelow(ctx: Context, node: Node, areas: readonly Area[]): Pr
 /** Superiors from the reader's own place downwards. */
 async function superiorsSeen(ctx: Context, node: Node): Promise<Pick<Node, 'id' | 'name'>[]> {
   if (node.id === ctx.post.node.id) return []
-  const line = (await agenciesAbove(ctx, node.path))?.toReversed() ?? trailOf(node.path, await superiorsOf(ctx, [node.path]))
+  const line = (await agenciesAbove(ctx, node.path))?.toReversed() ?? ancestorsOf(node.path, await superiorsOf(ctx, [node.path]))
   return line.slice(line.findIndex(({ id }) => id === ctx.post.node.id)).map(({ id, name }) => ({ id, name }))
 }
 
@@ -73,7 +73,7 @@ const headsOf = ({ area, ...own }: Place): Head[] => (area === undefined ? [own]
 
 export async function governanceOf(ctx: Context, node: Node): Promise<z.output<typeof Governance>> {
   const [{ lag }, led, trail, opensReports] = await Promise.all([
-    standingOf(ctx, rollupsName),
+    projectionStatus(ctx, rollupsName),
     ledBy(ctx, node),
     superiorsSeen(ctx, node),
     listsReports(ctx, ctx.post.node),

@@ -3,12 +3,12 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { z } from 'zod'
 import { followHappenings, getOverview, type Happening } from '#contract/portal/overview'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { rebuild, transact } from '#platform'
 import { holdThemeDay } from '../../../test/gathering.ts'
 import { rollups } from './projection.ts'
 
-let house: OpenTestHouse
+let testApp: TestApp
 let closed = false
 let address: string
 let admin: Person
@@ -25,7 +25,7 @@ class Stream {
 
   static async open(person: Person, organisation: string, lastId?: string): Promise<Stream> {
     const stream = new Stream()
-    const path = followHappenings.path.replace(':organisationId', house.node(organisation).id)
+    const path = followHappenings.path.replace(':organisationId', testApp.node(organisation).id)
     const answer = await fetch(`${address}/api${path}`, {
       headers: { ...person.headers, ...(lastId === undefined ? {} : { 'last-event-id': lastId }) },
       signal: stream.#gone.signal,
@@ -80,26 +80,26 @@ class Stream {
 const hold = async (branch: string, absent = 0) => {
   const [recorder, secretary] = recorders[branch] ?? []
   if (recorder === undefined || secretary === undefined) throw new Error(branch)
-  return (await holdThemeDay(recorder, secretary, house.node(branch), absent)).gatheringId
+  return (await holdThemeDay(recorder, secretary, testApp.node(branch), absent)).gatheringId
 }
 
 beforeAll(async () => {
-  house = await openTestHouse()
-  await rebuild(house.house.jobsPool, rollups)
+  testApp = await createTestApp()
+  await rebuild(testApp.app.jobsPool, rollups)
   recorders = {}
   for (const branch of ['甲村党支部', '丙村党支部']) {
-    recorders[branch] = [await house.signIn('RECORDER', branch), await house.signIn('BRANCH_SECRETARY', branch)]
-    await house.addMembers(branch, 3)
+    recorders[branch] = [await testApp.signIn('RECORDER', branch), await testApp.signIn('BRANCH_SECRETARY', branch)]
+    await testApp.addMembers(branch, 3)
   }
-  admin = await house.signIn('ORG_DEPARTMENT', '省委')
-  await house.catchUp()
-  address = await house.house.app.listen({ port: 0, host: '127.0.0.1' })
-  await house.house.startWorker()
+  admin = await testApp.signIn('ORG_DEPARTMENT', '省委')
+  await testApp.catchUp()
+  address = await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
+  await testApp.app.startWorker()
 })
-afterAll(() => (closed ? undefined : house.close()))
+afterAll(() => (closed ? undefined : testApp.close()))
 
 test('who hears of it and looks sees the new numbers', async () => {
-  const params = { organisationId: house.node('省委').id }
+  const params = { organisationId: testApp.node('省委').id }
   const before = await admin.call(getOverview, { params })
   const stream = await Stream.open(admin, '省委')
   const gatheringId = await hold('甲村党支部', 1)
@@ -140,23 +140,23 @@ test('a number nobody gave out begins with what comes next', async () => {
 })
 
 test('nothing is heard from another part of the tree', async () => {
-  const other = await house.signIn('ORG_DEPARTMENT', '乙县委')
+  const other = await testApp.signIn('ORG_DEPARTMENT', '乙县委')
   const [everything, part] = [await Stream.open(admin, '省委'), await Stream.open(other, '乙县委', '0')]
   await everything.hears(await hold('甲村党支部'), 'confirmed')
   await part.hears(await hold('丙村党支部'), 'confirmed')
   expect(new Set(part.heard.map((said) => said.organisationName))).toEqual(new Set(['丙村党支部']))
   await expect(Stream.open(other, '甲县委')).rejects.toThrow('404')
-  await expect(Stream.open(house.stranger, '乙县委')).rejects.toThrow('401')
+  await expect(Stream.open(testApp.stranger, '乙县委')).rejects.toThrow('401')
   everything.cut()
   part.cut()
 })
 
 test('what another process wrote is heard too', async () => {
   const stream = await Stream.open(admin, '省委')
-  const node = house.node('丙村党支部')
+  const node = testApp.node('丙村党支部')
   const id = randomUUID()
   // Straight through the platform, as a node without followers would: nobody in the web process is told of the commit.
-  await transact(house.house.jobsPool, async (ctx) => {
+  await transact(testApp.app.jobsPool, async (ctx) => {
     ctx.emit({ type: 'organisations.organisation.renamed', county: node.county, nodeId: node.id, path: node.path, subjectId: id })
   })
   await stream.until((s) => s.heard.some((said) => said.type === 'organisations.organisation.renamed'))
@@ -166,7 +166,7 @@ test('what another process wrote is heard too', async () => {
 
 test('when the house closes, streams end and the house does not wait for them', async () => {
   const streams = await Promise.all([Stream.open(admin, '省委'), Stream.open(admin, '甲县委')])
-  await house.close()
+  await testApp.close()
   closed = true
   for (const stream of streams) await stream.until((s) => s.ended)
   expect(streams.map((stream) => stream.ended)).toEqual([true, true])

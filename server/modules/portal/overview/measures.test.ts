@@ -6,16 +6,16 @@ import { type Asked, caseMeasureNames, type MeasureName, measureNames, measures 
 import { listCases, openMyCase, takeStep } from '#contract/core/cases'
 import { countCases, getOverview } from '#contract/portal/overview'
 import { findDrift } from './index.ts'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { agencies, agencyId } from '#modules/directory/agencies'
 import { areas } from '#modules/directory/areas'
 import { sql } from '#platform'
 import { addMonths, checkCharacter, dayOf } from '#rules'
 import { beginThemeDay, earlierToday, hereSince, holdThemeDay } from '../../../test/gathering.ts'
 import { registerMembers } from '../../../test/membership.ts'
-import { doWhole } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/passTime.ts'
 
-let house: OpenTestHouse
+let testApp: TestApp
 const today = dayOf(new Date())
 const month = today.slice(0, 7)
 /** Long enough ago that what was not done is missed. */
@@ -29,30 +29,30 @@ const heads = new Map<string, Person>()
 
 /** Something that a member asks of their branch; so many are lent the room. */
 async function askBranch(branch: string, asked: number, lent: number): Promise<void> {
-  const [memberId = ''] = await house.addMembers(branch, 1)
-  const [member, recorder] = [await house.signIn('MEMBER', branch, { memberId }), await house.signIn('RECORDER', branch)]
+  const [memberId = ''] = await testApp.addMembers(branch, 1)
+  const [member, recorder] = [await testApp.signIn('MEMBER', branch, { memberId }), await testApp.signIn('RECORDER', branch)]
   for (let n = 0; n < asked; n += 1) {
     const caseId = randomUUID()
     await member.call(openMyCase, {
       params: { caseId },
       body: { procedure: 'room-loan', version: 1, answers: { purpose: '写春联', usedOn: today } },
     })
-    const params = { organisationId: house.node(branch).id, caseId, entryId: randomUUID() }
+    const params = { organisationId: testApp.node(branch).id, caseId, entryId: randomUUID() }
     if (n < lent) await recorder.call(takeStep, { params, body: { step: 'lend', seen: 1 } })
   }
 }
 
 /** Somebody who is old enough has a card at once; somebody who is not waits for the counter. */
 async function askOffices(): Promise<void> {
-  await house.inside(async (ctx) => {
-    await areas.seed?.(ctx, house.house.services)
-    await agencies.seed?.(ctx, house.house.services)
+  await testApp.inside(async (ctx) => {
+    await areas.seed?.(ctx, testApp.app.services)
+    await agencies.seed?.(ctx, testApp.app.services)
   })
   for (const place of places) {
-    const node = await house.inside((ctx) => house.house.services.hierarchy.find(ctx, agencyId(place)))
-    if (node !== undefined) heads.set(place, await house.signIn('AGENCY_HEAD', node))
+    const node = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, agencyId(place)))
+    if (node !== undefined) heads.set(place, await testApp.signIn('AGENCY_HEAD', node))
   }
-  const resident = await house.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
+  const resident = await testApp.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
   for (const [areaCode, born] of ['532530102000', '532530102201', '532530103000'].flatMap(
     (place) =>
       [
@@ -70,22 +70,22 @@ async function askOffices(): Promise<void> {
 
 /** Some were opened and closed long ago, and of some the promised day has passed. */
 async function letCasesAge(): Promise<void> {
-  await house.inside((ctx) =>
+  await testApp.inside((ctx) =>
     ctx.query(sql`
       with ranked as (select id, row_number() over (partition by received_by, closed_on is null order by id) as n from cases.case)
       update cases.case k set opened_on = ${`${past}-15`}, closed_on = case when k.closed_on is not null then ${`${past}-20`}::date end,
         due_on = case when k.closed_on is null then ${today}::date - 1 end
       from ranked r where r.id = k.id and r.n = 1`),
   )
-  await doWhole(house.house, 'cases.keepTime')
+  await runJobToEnd(testApp.app, 'cases.keepTime')
 }
 
 beforeAll(async () => {
-  house = await openTestHouse()
+  testApp = await createTestApp()
   for (const name of ['甲村党支部', '乙村党支部', '丙村党支部'] as const) {
-    const branch = house.node(name)
-    const [recorder, secretary] = [await house.signIn('RECORDER', branch), await house.signIn('BRANCH_SECRETARY', branch)]
-    await hereSince(house, branch, `${past}-01`)
+    const branch = testApp.node(name)
+    const [recorder, secretary] = [await testApp.signIn('RECORDER', branch), await testApp.signIn('BRANCH_SECRETARY', branch)]
+    await hereSince(testApp, branch, `${past}-01`)
     await registerMembers(secretary, branch, 5)
     await registerMembers(secretary, branch, 6, { mobility: 'FLOW_OUT', flowDestination: '浙江' })
     await registerMembers(secretary, branch, 1, { stage: 'PROBATIONARY', fullMemberOn: null })
@@ -102,16 +102,16 @@ beforeAll(async () => {
   await askOffices()
   await letCasesAge()
   // Held in another month than it was planned for.
-  await house.inside((ctx) =>
+  await testApp.inside((ctx) =>
     ctx.query(sql`
       update meetings.gathering set planned_start = planned_start - interval '40 days'
-      where organisation_id = ${house.node('甲村党支部').id} and held_on = ${today} and state = 'CONFIRMED'`),
+      where organisation_id = ${testApp.node('甲村党支部').id} and held_on = ${today} and state = 'CONFIRMED'`),
   )
-  for (const name of levels) viewers.set(name, await house.signIn(name === '甲村党支部' ? 'BRANCH_SECRETARY' : 'ORG_DEPARTMENT', name))
-  await house.catchUp()
-  await house.catchUp()
+  for (const name of levels) viewers.set(name, await testApp.signIn(name === '甲村党支部' ? 'BRANCH_SECRETARY' : 'ORG_DEPARTMENT', name))
+  await testApp.catchUp()
+  await testApp.catchUp()
 })
-afterAll(() => house.close())
+afterAll(() => testApp.close())
 
 /** What the list of a measure adds up to, a few records a page. */
 async function opened(person: Person, name: MeasureName, asked: Asked): Promise<number> {
@@ -133,7 +133,7 @@ describe.each(levels)('at %s', (name) => {
   test.each([month, past])('every number of %s opens as many records as it said', async (asked) => {
     const person = viewers.get(name)
     if (person === undefined) throw new Error('nobody looks')
-    const organisationId = house.node(name).id
+    const organisationId = testApp.node(name).id
     const overview = await person.call(getOverview, { params: { organisationId }, query: { month: asked } })
     const said = Object.fromEntries(measureNames.map((measure) => [measure, overview.measures[measure]]))
     const found = Object.fromEntries(
@@ -155,7 +155,7 @@ describe.each(levels)('at %s', (name) => {
 test.each([...places, ...levels])('every number of cases at %s opens as many as it said, those below among them', async (place) => {
   const person = heads.get(place) ?? viewers.get(place)
   if (person === undefined) throw new Error('nobody looks')
-  const params = { organisationId: heads.has(place) ? agencyId(place) : house.node(place).id }
+  const params = { organisationId: heads.has(place) ? agencyId(place) : testApp.node(place).id }
   const { systems } = await person.call(countCases, { params })
   expect(systems.map(({ code }) => code)).toEqual([heads.has(place) ? 'services' : 'branch'])
   for (const { code: system, figures } of systems)
@@ -167,12 +167,12 @@ test.each([...places, ...levels])('every number of cases at %s opens as many as 
 })
 
 test('and the numbers of cases are what the records say, for offices too', async () => {
-  expect(await house.inside((ctx) => findDrift(ctx))).toEqual([])
+  expect(await testApp.inside((ctx) => findDrift(ctx))).toEqual([])
 })
 
 test('every number of the duties page opens as many duties', async () => {
   const person = viewers.get('甲镇党委')
-  const params = { organisationId: house.node('甲镇党委').id }
+  const params = { organisationId: testApp.node('甲镇党委').id }
   const items = (await person?.call(summariseDuties, { params }))?.items ?? []
   const said = items.flatMap(({ ruleId, period, counts }) => dutyStates.map((state) => ({ ruleId, period, state, count: counts[state] })))
   const found = await Promise.all(
@@ -189,7 +189,7 @@ test('and each measure was counted somewhere, or the test would say nothing of i
   const person = viewers.get('省委')
   const seen = await Promise.all(
     [month, past].map(async (asked) =>
-      person?.call(getOverview, { params: { organisationId: house.node('省委').id }, query: { month: asked } }),
+      person?.call(getOverview, { params: { organisationId: testApp.node('省委').id }, query: { month: asked } }),
     ),
   )
   const never = measureNames.filter(

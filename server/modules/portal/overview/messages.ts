@@ -1,7 +1,7 @@
 /** What happened, in one sentence. Nobody is named. */
 import { segmentKinds } from '#contract/party-life/meetings'
 import type { AboutGathering } from '#modules/party-life/meetings'
-import type { Event, Sentence } from '#platform'
+import type { Event, LocalizedText } from '#platform'
 import { within } from '#rules'
 
 /** What is known about an event when it is told. */
@@ -14,10 +14,10 @@ export interface Told {
   names: ReadonlyMap<string, string>
 }
 
-const said = (zh: string, en: string): Sentence => ({ zh, en })
+const said = (zh: string, en: string): LocalizedText => ({ zh, en })
 
 /** `主题党日、党课“学习新党章”`; the title alone is enough where it says the kind. */
-function titled(gathering: AboutGathering | undefined): Sentence {
+function titled(gathering: AboutGathering | undefined): LocalizedText {
   if (gathering === undefined) return said('活动', 'a gathering')
   const kinds = gathering.kinds.filter((kind) => !gathering.title.includes(segmentKinds.words[kind].zh))
   return said(
@@ -26,7 +26,7 @@ function titled(gathering: AboutGathering | undefined): Sentence {
   )
 }
 
-type Teller = (told: Told, titled: Sentence) => Sentence
+type Teller = (told: Told, titled: LocalizedText) => LocalizedText
 
 const other = ({ event, names }: Told, key: string) => names.get(String(event.data[key])) ?? ''
 
@@ -58,7 +58,7 @@ const tellers: Record<string, Teller> = {
 export const isTold = (type: string): boolean => type in tellers
 
 /** The sentence. @throws Error for a type that is not told */
-export function sentenceOf(told: Told): Sentence {
+export function sentenceOf(told: Told): LocalizedText {
   const teller = tellers[told.event.type]
   if (teller === undefined) throw new Error(`${told.event.type} is not told`)
   return teller(told, titled(told.gathering))

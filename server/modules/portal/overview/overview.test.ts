@@ -3,9 +3,9 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { putChange } from '#contract/directory/organisations'
 import { getOverview, listHappenings } from '#contract/portal/overview'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { type Context, rebuild, sql } from '#platform'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { addDays, dayOf } from '#rules'
 import { beginThemeDay, earlierToday, holdThemeDay } from '../../../test/gathering.ts'
 import { reconcile } from './reconcile.ts'
@@ -13,7 +13,7 @@ import { findDrift } from './index.ts'
 import { rollups } from './projection.ts'
 import { seed } from './demo/seed.ts'
 
-let house: OpenTestHouse
+let testApp: TestApp
 const today = dayOf(new Date())
 const month = today.slice(0, 7)
 const people = new Map<string, Person>()
@@ -22,22 +22,22 @@ const people = new Map<string, Person>()
 async function who(role: 'BRANCH_SECRETARY' | 'RECORDER' | 'ORG_DEPARTMENT' | 'COMMITTEE_ADMIN', at: string): Promise<Person> {
   const known = people.get(`${role} ${at}`)
   if (known !== undefined) return known
-  const person = await house.signIn(role, at)
+  const person = await testApp.signIn(role, at)
   people.set(`${role} ${at}`, person)
   return person
 }
 
-const begin = async (branch: string) => beginThemeDay(await who('RECORDER', branch), house.node(branch))
+const begin = async (branch: string) => beginThemeDay(await who('RECORDER', branch), testApp.node(branch))
 const hold = async (branch: string, absent = 0, daysAgo = 0) =>
-  holdThemeDay(await who('RECORDER', branch), await who('BRANCH_SECRETARY', branch), house.node(branch), absent, earlierToday(daysAgo))
+  holdThemeDay(await who('RECORDER', branch), await who('BRANCH_SECRETARY', branch), testApp.node(branch), absent, earlierToday(daysAgo))
 
 const overviewOf = async (name: string, more: { month?: string } = {}) =>
-  (await who('ORG_DEPARTMENT', '省委')).call(getOverview, { params: { organisationId: house.node(name).id }, query: more })
+  (await who('ORG_DEPARTMENT', '省委')).call(getOverview, { params: { organisationId: testApp.node(name).id }, query: more })
 
 async function decide(name: string, change: Parameters<typeof document>[0]) {
-  const [one, other] = [await who('ORG_DEPARTMENT', '省委'), await house.signIn('ORG_DEPARTMENT', '省委')]
-  const params = { organisationId: house.node(name).id, changeId: randomUUID() }
-  return agreed(other, () => one.call(putChange, { params, body: document(change) }))
+  const [one, other] = [await who('ORG_DEPARTMENT', '省委'), await testApp.signIn('ORG_DEPARTMENT', '省委')]
+  const params = { organisationId: testApp.node(name).id, changeId: randomUUID() }
+  return withApproval(other, () => one.call(putChange, { params, body: document(change) }))
 }
 
 const document = (
@@ -53,29 +53,29 @@ const document = (
   change,
 })
 
-const drift = () => house.inside((ctx) => findDrift(ctx))
+const drift = () => testApp.inside((ctx) => findDrift(ctx))
 const kept = () =>
-  house.inside(async (ctx) => ({
+  testApp.inside(async (ctx) => ({
     own: await ctx.query(sql<{ numbers: string }>`select o.*, numbers::text from overview.own o order by county, organisation_id, period`),
     rollup: await ctx.query(sql<{ value: number }>`select * from overview.rollup order by county, organisation_id, period, measure`),
     place: await ctx.query(sql`select * from overview.place order by county, organisation_id, since`),
   }))
 
 beforeAll(async () => {
-  house = await openTestHouse()
-  await rebuild(house.house.jobsPool, rollups)
-  for (const [branch, count] of Object.entries({ 甲村党支部: 6, 乙村党支部: 4, 丙村党支部: 7 })) await house.addMembers(branch, count)
-  await house.catchUp()
+  testApp = await createTestApp()
+  await rebuild(testApp.app.jobsPool, rollups)
+  for (const [branch, count] of Object.entries({ 甲村党支部: 6, 乙村党支部: 4, 丙村党支部: 7 })) await testApp.addMembers(branch, count)
+  await testApp.catchUp()
 })
-afterAll(() => house.close())
+afterAll(() => testApp.close())
 
 describe('a gathering that is confirmed', () => {
   test('is counted by the branch and by each of its superiors, once, and by nobody else', async () => {
     const line = ['甲村党支部', '甲镇党委', '甲县委', '省委']
     const before = await Promise.all([...line, '乙县委'].map((name) => overviewOf(name)))
     await hold('甲村党支部', 1)
-    await house.catchUp()
-    await house.catchUp()
+    await testApp.catchUp()
+    await testApp.catchUp()
     const after = await Promise.all([...line, '乙县委'].map((name) => overviewOf(name)))
     const moved = after.map(({ measures }, n) => [
       measures.gatherings - (before[n]?.measures.gatherings ?? 0),
@@ -98,7 +98,7 @@ describe('a gathering that is confirmed', () => {
     const behind = await overviewOf('省委')
     expect(behind.asOf.source).toBe('overview.rollups')
     expect(behind.asOf.lagMilliseconds).toBeGreaterThan(0)
-    await house.catchUp()
+    await testApp.catchUp()
     const { asOf, measures } = await overviewOf('省委')
     expect(asOf.lagMilliseconds).toBe(0)
     expect(Date.parse(asOf.at)).toBeGreaterThan(Date.now() - 60_000)
@@ -108,7 +108,7 @@ describe('a gathering that is confirmed', () => {
   test('that is only begun counts for today and not for the month', async () => {
     const before = await overviewOf('乙县委')
     await begin('丙村党支部')
-    await house.catchUp()
+    await testApp.catchUp()
     const { measures } = await overviewOf('乙县委')
     expect(measures.begun).toBe(before.measures.begun + 1)
     expect(measures.gatherings).toBe(before.measures.gatherings)
@@ -122,8 +122,8 @@ describe('duties', () => {
     const branch = await overviewOf('丙村党支部')
     expect(branch.measures.dutiesDue + branch.measures.dutiesMissed).toBeGreaterThan(0)
     await hold('丙村党支部')
-    await house.catchUp()
-    await house.catchUp()
+    await testApp.catchUp()
+    await testApp.catchUp()
     const after = await overviewOf('省委')
     expect(after.measures.dutiesMet).toBe(before.measures.dutiesMet + 1)
     const sums = (key: 'dutiesMet' | 'dutiesDue' | 'dutiesMissed') => after.children.reduce((sum, child) => sum + child.measures[key], 0)
@@ -135,9 +135,12 @@ describe('duties', () => {
 describe('what just happened', () => {
   test('is told in a sentence, newest first, only for what is below', async () => {
     await hold('丙村党支部', 2)
-    await house.catchUp()
+    await testApp.catchUp()
     const secretary = await who('BRANCH_SECRETARY', '丙村党支部')
-    const { items } = await secretary.call(listHappenings, { params: { organisationId: house.node('丙村党支部').id }, query: { limit: 2 } })
+    const { items } = await secretary.call(listHappenings, {
+      params: { organisationId: testApp.node('丙村党支部').id },
+      query: { limit: 2 },
+    })
     expect(items.map((item) => item.type)).toEqual(['meetings.gathering.confirmed', 'meetings.gathering.started'])
     expect(items[0]).toMatchObject({
       organisationName: '丙村党支部',
@@ -149,7 +152,7 @@ describe('what just happened', () => {
     })
     const below = await (
       await who('ORG_DEPARTMENT', '甲县委')
-    ).call(listHappenings, { params: { organisationId: house.node('甲县委').id } })
+    ).call(listHappenings, { params: { organisationId: testApp.node('甲县委').id } })
     expect(below.items.length).toBeGreaterThan(0)
     expect(new Set(below.items.map((item) => item.organisationName))).toEqual(new Set(['甲村党支部', '乙村党支部']))
   })
@@ -159,17 +162,17 @@ describe('outside one’s own part of the tree', () => {
   test('there is nothing to be found', async () => {
     const admin = await who('ORG_DEPARTMENT', '甲县委')
     for (const operation of [getOverview, listHappenings]) {
-      const refusal = await admin.refusal(operation, { params: { organisationId: house.node('乙县委').id } })
+      const refusal = await admin.refusal(operation, { params: { organisationId: testApp.node('乙县委').id } })
       expect(refusal).toMatchObject({ status: 404, code: 'NOT_FOUND' })
     }
-    const own = await admin.call(getOverview, { params: { organisationId: house.node('甲镇党委').id } })
+    const own = await admin.call(getOverview, { params: { organisationId: testApp.node('甲镇党委').id } })
     expect(own.trail.map((superior) => superior.name)).toEqual(['甲县委'])
   })
 })
 
 test('a month nobody lived in is refused at its field; the first one that may be asked shows the year before it', async () => {
   const admin = await who('ORG_DEPARTMENT', '甲县委')
-  const params = { organisationId: house.node('甲县委').id }
+  const params = { organisationId: testApp.node('甲县委').id }
   for (const wrong of ['0000-10', '1899-12', '2200-01']) {
     expect(await admin.refusal(getOverview, { params, query: { month: wrong } })).toMatchObject({
       status: 400,
@@ -187,14 +190,14 @@ describe('an organisation that moves', () => {
 
   test('takes what is counted now and its happenings along, and leaves the past months where they were counted', async () => {
     await hold('甲村党支部', 1, daysAgo)
-    await house.catchUp()
-    await house.catchUp()
+    await testApp.catchUp()
+    await testApp.catchUp()
     const then = { from: await overviewOf('甲县委', { month: past }), to: await overviewOf('乙县委', { month: past }) }
     expect(then.from.measures).toMatchObject({ gatherings: 1, expected: 6, present: 5 })
     const before = await overviewOf('乙县委')
     const moving = await overviewOf('甲镇党委')
-    await decide('甲镇党委', { kind: 'MOVE', newParentId: house.node('乙县委').id })
-    await house.catchUp()
+    await decide('甲镇党委', { kind: 'MOVE', newParentId: testApp.node('乙县委').id })
+    await testApp.catchUp()
     const after = await overviewOf('乙县委')
     expect(after.measures.gatherings).toBe(before.measures.gatherings + moving.measures.gatherings)
     expect(after.measures.members).toBe(before.measures.members + moving.measures.members)
@@ -211,16 +214,16 @@ describe('an organisation that moves', () => {
     expect(to.children.map((child) => child.name)).toEqual(['乙镇党委'])
     const { items } = await (
       await who('ORG_DEPARTMENT', '甲县委')
-    ).call(listHappenings, { params: { organisationId: house.node('甲县委').id } })
+    ).call(listHappenings, { params: { organisationId: testApp.node('甲县委').id } })
     expect(items).toEqual([])
     expect(await drift()).toEqual([])
   })
 
   test('and one that is merged leaves its record where it stood', async () => {
     const before = await overviewOf('乙县委')
-    await decide('乙村党支部', { kind: 'MERGE', into: house.node('甲村党支部').id })
-    await house.catchUp()
-    await house.catchUp()
+    await decide('乙村党支部', { kind: 'MERGE', into: testApp.node('甲村党支部').id })
+    await testApp.catchUp()
+    await testApp.catchUp()
     const after = await overviewOf('乙县委')
     expect(after.measures).toMatchObject({
       branches: before.measures.branches - 1,
@@ -240,66 +243,66 @@ describe('an overview that was read before', () => {
   const addThree = (ctx: Context) =>
     ctx.query(sql`
       update overview.rollup set value = value + 3
-      where organisation_id = ${house.node('省委').id} and period = ${month} and measure = 'gatherings'`)
+      where organisation_id = ${testApp.node('省委').id} and period = ${month} and measure = 'gatherings'`)
 
   test('is remembered while nothing happens, and counted again after any event and any repair', async () => {
-    await house.catchUp()
+    await testApp.catchUp()
     const before = await gatherings()
-    await house.inside(addThree)
+    await testApp.inside(addThree)
     expect(await gatherings()).toBe(before)
     await hold('甲村党支部')
     expect(await gatherings()).toBe(before + 3)
-    await house.catchUp()
+    await testApp.catchUp()
     expect(await gatherings()).toBe(before + 4)
-    await house.inside((ctx) => reconcile(ctx))
+    await testApp.inside((ctx) => reconcile(ctx))
     expect(await gatherings()).toBe(before + 1)
   })
 
   test('shows a new name at once, before any event is read', async () => {
-    await house.catchUp()
+    await testApp.catchUp()
     await overviewOf('甲县委')
     await decide('甲县委', { kind: 'RENAME', name: '中共甲县委员会', shortName: '甲县县委' })
     expect((await overviewOf('甲县委')).shortName).toBe('甲县县委')
-    await house.catchUp()
+    await testApp.catchUp()
   })
 })
 
 describe('rollups that are wrong', () => {
   test('are found, repaired, and written down', async () => {
-    const id = house.node('甲镇党委').id
-    await house.inside(async (ctx) => {
+    const id = testApp.node('甲镇党委').id
+    await testApp.inside(async (ctx) => {
       await ctx.query(
         sql`update overview.rollup set value = value + 3 where organisation_id = ${id} and period = ${month} and measure = 'gatherings'`,
       )
       await ctx.query(
-        sql`update overview.own set numbers = numbers || '{"members": 99}' where organisation_id = ${house.node('丙村党支部').id} and period = 'now'`,
+        sql`update overview.own set numbers = numbers || '{"members": 99}' where organisation_id = ${testApp.node('丙村党支部').id} and period = 'now'`,
       )
       await ctx.query(
-        sql`update overview.place set adds_to = adds_to[2:], adds_to_counties = adds_to_counties[2:] where organisation_id = ${house.node('甲村党支部').id}`,
+        sql`update overview.place set adds_to = adds_to[2:], adds_to_counties = adds_to_counties[2:] where organisation_id = ${testApp.node('甲村党支部').id}`,
       )
     })
     const found = (await drift()) ?? []
     expect(new Set(found.map((row) => row.what))).toEqual(new Set(['place', 'own', 'sum']))
-    const writtenDown = () => house.inside((ctx) => ctx.query(sql`select from overview.drift`))
+    const writtenDown = () => testApp.inside((ctx) => ctx.query(sql`select from overview.drift`))
     const before = await writtenDown()
-    const repaired = await house.inside((ctx) => reconcile(ctx))
+    const repaired = await testApp.inside((ctx) => reconcile(ctx))
     expect(repaired?.length).toBeGreaterThanOrEqual(3)
     expect(await drift()).toEqual([])
     expect(await writtenDown()).toHaveLength(before.length + (repaired?.length ?? 0))
-    expect(await house.inside((ctx) => reconcile(ctx))).toEqual([])
+    expect(await testApp.inside((ctx) => reconcile(ctx))).toEqual([])
   })
 
   test('are not taken for wrong while events wait to be read', async () => {
     await hold('甲村党支部')
     expect(await drift()).toEqual([])
-    expect(await house.inside((ctx) => reconcile(ctx))).toEqual([])
-    await house.catchUp()
+    expect(await testApp.inside((ctx) => reconcile(ctx))).toEqual([])
+    await testApp.catchUp()
     expect(await drift()).toEqual([])
   })
 
   test('and rebuilt from the records they are the same as kept step by step', async () => {
     const before = await kept()
-    await rebuild(house.house.jobsPool, rollups)
+    await rebuild(testApp.app.jobsPool, rollups)
     const after = await kept()
     expect(after.own.filter(({ numbers }) => numbers !== '{}')).toEqual(before.own.filter(({ numbers }) => numbers !== '{}'))
     expect(after.rollup.filter(({ value }) => value !== 0)).toEqual(before.rollup.filter(({ value }) => value !== 0))
@@ -310,7 +313,7 @@ describe('rollups that are wrong', () => {
 describe('history that was put in without events', () => {
   test('is counted and its latest is told', async () => {
     const before = await kept()
-    await house.inside(async (ctx) => {
+    await testApp.inside(async (ctx) => {
       for (const table of ['own', 'rollup', 'place', 'happening_at', 'happening'])
         await ctx.query(sql`delete from ${sql.table(`overview.${table}`)}`)
       await seed(ctx)
@@ -319,7 +322,7 @@ describe('history that was put in without events', () => {
     expect(await drift()).toEqual([])
     const { items } = await (
       await who('ORG_DEPARTMENT', '省委')
-    ).call(listHappenings, { params: { organisationId: house.node('省委').id } })
+    ).call(listHappenings, { params: { organisationId: testApp.node('省委').id } })
     expect(new Set(items.map((item) => item.type))).toEqual(new Set(['meetings.gathering.confirmed']))
     expect(items.map((item) => item.at)).toEqual(
       items

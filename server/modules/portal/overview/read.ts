@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { Measures, Overview } from '#contract/portal/overview'
 import { type MeasureName, measureNames } from '#contract/portal/measures'
-import { getOrganisation, type Kind, superiorsOf, trailOf } from '#modules/directory/organisations'
+import { getOrganisation, type Kind, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import type { Context, Node } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
 import { listInMonth } from './children.ts'
@@ -55,7 +55,7 @@ export async function count(ctx: Context, node: Node, chosen: string): Promise<C
     listInMonth(ctx, node.id, chosen),
     countsOf(ctx, [node], ['now', today, ...months, ...(chosen === today.slice(0, 7) ? daysBefore(today) : [])]),
   ])
-  const line = trailOf(node.path, superiors)
+  const line = ancestorsOf(node.path, superiors)
   const [below, hidden] = await Promise.all([countsOf(ctx, children, [today, 'now', chosen]), hiddenFloating(ctx, [...line, node])])
   // In the branch itself everybody knows who is away.
   const isOwn = ctx.post.node.id === node.id && branchKinds.includes(organisation.kind)

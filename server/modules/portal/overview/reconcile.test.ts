@@ -8,10 +8,10 @@ import { getSignInCode, signInToGathering } from '#contract/party-life/attendanc
 import { getGathering } from '#contract/party-life/meetings'
 import { getOverview } from '#contract/portal/overview'
 import type { z } from 'zod'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
-import { addOrganisations, findNode, pathUnder, superiorsOf, trailOf } from '#modules/directory/organisations'
-import { catchUp, holdProjection, rebuild, sql } from '#platform'
-import { agreed } from '../../../test/approvals.ts'
+import { createTestApp, type TestApp, type Person } from '#test-app'
+import { addOrganisations, findNode, pathUnder, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
+import { catchUp, lockProjection, rebuild, sql } from '#platform'
+import { withApproval } from '../../../test/approvals.ts'
 import { addDays, addMonths, dayOf } from '#rules'
 import { beginThemeDay, holdThemeDay } from '../../../test/gathering.ts'
 import { findDrift } from './index.ts'
@@ -19,7 +19,7 @@ import { countsOf } from './counts.ts'
 import { rollups } from './projection.ts'
 import { settle } from './rollups.ts'
 
-let house: OpenTestHouse
+let testApp: TestApp
 let admin: Person
 let other: Person
 const branches = ['甲村党支部', '乙村党支部', '丙村党支部'] as const
@@ -68,9 +68,9 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 )
 
 async function change(name: string, what: z.input<typeof Change>, day = today): Promise<void> {
-  const params = { organisationId: house.node(name).id, changeId: randomUUID() }
+  const params = { organisationId: testApp.node(name).id, changeId: randomUUID() }
   const body = { documentNo: '云组发〔2026〕1号', decidedOn: day, effectiveOn: day, change: what }
-  const refused = await agreed(other, () => admin.call(putChange, { params, body })).then(
+  const refused = await withApproval(other, () => admin.call(putChange, { params, body })).then(
     () => '',
     (error: Error) => error.message,
   )
@@ -78,8 +78,8 @@ async function change(name: string, what: z.input<typeof Change>, day = today): 
 }
 
 async function memberIds(name: string): Promise<string[]> {
-  const rows = await house.inside((ctx) =>
-    ctx.query(sql<{ id: string }>`select id from members.member where organisation_id = ${house.node(name).id} order by id`),
+  const rows = await testApp.inside((ctx) =>
+    ctx.query(sql<{ id: string }>`select id from members.member where organisation_id = ${testApp.node(name).id} order by id`),
   )
   return rows.map((row) => row.id)
 }
@@ -96,7 +96,7 @@ async function signIn(name: string, who: number): Promise<void> {
   const { memberId } = roster[who] ?? {}
   if (memberId === undefined) return
   const { token } = await recorder.call(getSignInCode, { params })
-  const person = await house.signIn('MEMBER', name, { memberId })
+  const person = await testApp.signIn('MEMBER', name, { memberId })
   await person.call(signInToGathering, {
     params: { ...params, memberId },
     body: { how: 'CODE', token, deviceAt: new Date().toISOString() },
@@ -104,27 +104,27 @@ async function signIn(name: string, who: number): Promise<void> {
 }
 
 const fillAgain = () =>
-  house.inside(async (ctx) => {
-    await holdProjection(ctx, rollups.name)
+  testApp.inside(async (ctx) => {
+    await lockProjection(ctx, rollups.name)
     await rollups.reset(ctx)
   })
 
 async function take(one: Step): Promise<number> {
-  if (one.what === 'read') await house.catchUp()
+  if (one.what === 'read') await testApp.catchUp()
   // A rebuild while events are unread: what was filled from the records is not added again when they are read.
   else if (one.what === 'rebuild') await fillAgain()
   else if (one.what === 'sign in') await signIn(one.branch, one.who)
-  else if (one.what === 'register') await house.addMembers(one.branch, one.count)
+  else if (one.what === 'register') await testApp.addMembers(one.branch, one.count)
   else if (one.what === 'move') {
     const effectiveOn = addDays(today, -one.daysAgo)
-    if (one.watched) await house.catchUp()
+    if (one.watched) await testApp.catchUp()
     const before = await rollupsBefore(effectiveOn.slice(0, 7))
-    await change(one.name, { kind: 'MOVE', newParentId: house.node(one.under).id }, effectiveOn)
+    await change(one.name, { kind: 'MOVE', newParentId: testApp.node(one.under).id }, effectiveOn)
     if (one.watched) {
-      await house.catchUp()
+      await testApp.catchUp()
       expect(await rollupsBefore(effectiveOn.slice(0, 7))).toEqual(before)
     }
-  } else if (one.what === 'merge') await change(one.branch, { kind: 'MERGE', into: house.node(one.into).id })
+  } else if (one.what === 'merge') await change(one.branch, { kind: 'MERGE', into: testApp.node(one.into).id })
   else if (one.what === 'split') {
     const [first] = await memberIds(one.branch)
     if (first !== undefined)
@@ -134,13 +134,13 @@ async function take(one: Step): Promise<number> {
     if (recorder === undefined || secretary === undefined || (await memberIds(one.branch)).length === 0) return 0
     // Members follow a branch that moved a moment later; no meeting begins within that moment.
     await catchUp(
-      house.house.jobsPool,
-      house.house.projections.filter(({ name }) => name === 'members.followBranches'),
+      testApp.app.jobsPool,
+      testApp.app.projections.filter(({ name }) => name === 'members.followBranches'),
     )
-    if (one.what === 'begin') begun.set(one.branch, (await beginThemeDay(recorder, house.node(one.branch))).params)
+    if (one.what === 'begin') begun.set(one.branch, (await beginThemeDay(recorder, testApp.node(one.branch))).params)
     else {
       const at = new Date(Date.now() - one.daysAgo * 86_400_000 - 3_600_000).toISOString()
-      await holdThemeDay(recorder, secretary, house.node(one.branch), one.absent, at)
+      await holdThemeDay(recorder, secretary, testApp.node(one.branch), one.absent, at)
       return 1
     }
   }
@@ -151,7 +151,7 @@ const some = (rows: object[]) => rows.filter((row) => Object.values(row).some((v
 
 /** All rollups of months before this one. */
 async function rollupsBefore(month: string): Promise<object[]> {
-  const rows = await house.inside((ctx) =>
+  const rows = await testApp.inside((ctx) =>
     ctx.query(sql<object>`select * from overview.rollup r where period < ${month} order by 1, 2, 3, 4`),
   )
   return some(rows)
@@ -159,7 +159,7 @@ async function rollupsBefore(month: string): Promise<object[]> {
 
 /** Gatherings by `organisation month`, added up one by one for whoever was above on the last day of the month. */
 async function addedUp(): Promise<Map<string, number>> {
-  const [steps, held] = await house.inside(async (ctx) => [
+  const [steps, held] = await testApp.inside(async (ctx) => [
     await ctx.query(sql<{ id: string; from: string; above: string | null }>`
       select organisation_id as id, valid_from as from, parent_id as above from organisations.affiliation order by valid_from`),
     await ctx.query(sql<{ id: string; month: string }>`
@@ -179,7 +179,7 @@ async function addedUp(): Promise<Map<string, number>> {
 /** What the overview says for each organisation of the tree and each month must be this, and a superior the sum of those it lists. */
 async function compare(sums: ReadonlyMap<string, number>): Promise<void> {
   for (const name of [...towns, '省委']) {
-    const params = { organisationId: house.node(name).id }
+    const params = { organisationId: testApp.node(name).id }
     const { series } = await admin.call(getOverview, { params })
     expect(series.map(({ month, gatherings }) => [month, gatherings])).toEqual(
       series.map(({ month }) => [month, sums.get(`${params.organisationId} ${month}`) ?? 0]),
@@ -190,25 +190,25 @@ async function compare(sums: ReadonlyMap<string, number>): Promise<void> {
   }
 }
 
-const drift = () => house.inside((ctx) => findDrift(ctx))
+const drift = () => testApp.inside((ctx) => findDrift(ctx))
 
 /** Gatherings the province counts over all months that have any. */
 async function counted(): Promise<number> {
-  const overview = await admin.call(getOverview, { params: { organisationId: house.node('省委').id } })
+  const overview = await admin.call(getOverview, { params: { organisationId: testApp.node('省委').id } })
   return overview.series.reduce((sum, month) => sum + month.gatherings, 0)
 }
 
 beforeAll(async () => {
-  house = await openTestHouse(undefined, { spoilt: true })
-  await rebuild(house.house.jobsPool, rollups)
-  admin = await house.signIn('ORG_DEPARTMENT', '省委')
-  other = await house.signIn('ORG_DEPARTMENT', '省委')
+  testApp = await createTestApp(undefined, { spoilt: true })
+  await rebuild(testApp.app.jobsPool, rollups)
+  admin = await testApp.signIn('ORG_DEPARTMENT', '省委')
+  other = await testApp.signIn('ORG_DEPARTMENT', '省委')
   for (const name of branches) {
-    people.set(name, [await house.signIn('RECORDER', name), await house.signIn('BRANCH_SECRETARY', name)])
-    await house.addMembers(name, 4)
+    people.set(name, [await testApp.signIn('RECORDER', name), await testApp.signIn('BRANCH_SECRETARY', name)])
+    await testApp.addMembers(name, 4)
   }
 })
-afterAll(() => house.close())
+afterAll(() => testApp.close())
 
 test('after any sequence of gatherings, registrations, moves, splits and readings', { timeout: 240_000 }, async () => {
   let held = 0
@@ -219,7 +219,7 @@ test('after any sequence of gatherings, registrations, moves, splits and reading
         // Before everything is read: what waits is lag, not drift.
         expect(await drift()).toEqual([])
       }
-      await house.catchUp()
+      await testApp.catchUp()
       expect(await drift()).toEqual([])
       expect(await counted()).toBe(held)
       await compare(await addedUp())
@@ -227,11 +227,11 @@ test('after any sequence of gatherings, registrations, moves, splits and reading
     { numRuns: 8, endOnFailure: true },
   )
   const day = `${addMonths(`${today.slice(0, 7)}-01`, -1).slice(0, 7)}-01`
-  const kept = await house.inside((ctx) =>
+  const kept = await testApp.inside((ctx) =>
     ctx.query(sql<object>`select * from overview.rollup r where length(period) <> 10 or period >= ${day} order by 1, 2, 3, 4`),
   )
-  await rebuild(house.house.jobsPool, rollups)
-  const rebuilt = await house.inside((ctx) => ctx.query(sql<object>`select * from overview.rollup r order by 1, 2, 3, 4`))
+  await rebuild(testApp.app.jobsPool, rollups)
+  const rebuilt = await testApp.inside((ctx) => ctx.query(sql<object>`select * from overview.rollup r order by 1, 2, 3, 4`))
   expect(some(kept)).toEqual(some(rebuilt))
 })
 
@@ -239,17 +239,17 @@ test('and after a branch has been merged away', async () => {
   const before = await counted()
   await take({ what: 'merge', branch: '乙村党支部', into: '甲村党支部' })
   expect(await drift()).toEqual([])
-  await house.catchUp()
+  await testApp.catchUp()
   expect(await drift()).toEqual([])
   expect(await counted()).toBe(before)
 })
 
 test('a sign-in counts once, whether the numbers are filled before or after its event is read', async () => {
-  const signIns = async () => (await admin.call(getOverview, { params: { organisationId: house.node('省委').id } })).measures.signIns
+  const signIns = async () => (await admin.call(getOverview, { params: { organisationId: testApp.node('省委').id } })).measures.signIns
   const [recorder] = staff('甲村党支部')
   if (recorder === undefined) throw new Error('nobody records')
-  begun.set('甲村党支部', (await beginThemeDay(recorder, house.node('甲村党支部'), new Date().toISOString())).params)
-  await house.catchUp()
+  begun.set('甲村党支部', (await beginThemeDay(recorder, testApp.node('甲村党支部'), new Date().toISOString())).params)
+  await testApp.catchUp()
   const before = await signIns()
   await signIn('甲村党支部', 0)
   await signIn('甲村党支部', 1)
@@ -257,17 +257,17 @@ test('a sign-in counts once, whether the numbers are filled before or after its 
   expect(await signIns()).toBe(before)
   await signIn('甲村党支部', 2)
   expect(await drift()).toEqual([])
-  await house.catchUp()
+  await testApp.catchUp()
   expect(await signIns()).toBe(before + 3)
   expect(await drift()).toEqual([])
 })
 
 test('sign-ins at an organisation that has no place yet come to its superiors with it', async () => {
-  const { town, line } = await house.inside(async (ctx) => {
+  const { town, line } = await testApp.inside(async (ctx) => {
     // Where it stands now: it may have been moved above.
-    const found = await findNode(ctx, house.node('甲镇党委').id)
+    const found = await findNode(ctx, testApp.node('甲镇党委').id)
     if (found === undefined) throw new Error('no town')
-    return { town: found, line: [found, ...trailOf(found.path, await superiorsOf(ctx, [found.path]))] }
+    return { town: found, line: [found, ...ancestorsOf(found.path, await superiorsOf(ctx, [found.path]))] }
   })
   const id = randomUUID()
   const names = { name: '新村党支部', nameFull: '甲镇新村党支部', shortName: '新村党支部' }
@@ -279,14 +279,14 @@ test('sign-ins at an organisation that has no place yet come to its superiors wi
     establishedOn: '2020-01-01',
   }
   const rest = { sector: 'RURAL' as const, unitSituation: 'SAME_AS_SUPERIOR' as const, units: [] }
-  await house.catchUp()
+  await testApp.catchUp()
   const signIns = (of: { id: string; county: string }[]) =>
-    house.inside(async (ctx) => {
+    testApp.inside(async (ctx) => {
       const counts = await countsOf(ctx, of, [today])
       return of.map((node) => counts.get(`${node.id} ${today}`)?.signIns ?? 0)
     })
   const before = await signIns(line)
-  await house.inside(async (ctx) => {
+  await testApp.inside(async (ctx) => {
     await addOrganisations(ctx, [{ id, kind: 'BRANCH', ...names, ...where, ...rest }])
     await settle(ctx, [], [{ county: town.county, organisationId: id, period: today, signIns: 3 }])
     await settle(ctx, [], [{ county: town.county, organisationId: id, period: today, signIns: 2 }])

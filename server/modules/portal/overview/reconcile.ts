@@ -1,6 +1,6 @@
 /** Reconciliation: are the rollups what the records say? What differs is repaired and reported; a healthy house reports nothing. */
 import { everBelow } from '#modules/directory/organisations'
-import { type Context, type Event, holdProjection, type Job, type RawBuilder, type Services, sql, unreadEvents } from '#platform'
+import { type Context, type Event, lockProjection, type Job, type RawBuilder, type Services, sql, unreadEvents } from '#platform'
 import { countedIn, placesExpected, placesOfCases } from './places.ts'
 import { firstDayKept, recorded, rollupsName, together } from './records.ts'
 import { addUpAgain, inMemory, replace, settle, summed, type Touched } from './rollups.ts'
@@ -97,7 +97,7 @@ export async function findDrift(ctx: Context): Promise<Drift[] | undefined> {
 export async function reconcile(ctx: Context): Promise<Drift[] | undefined> {
   const candidates = await findDrift(ctx)
   if (candidates === undefined || candidates.length === 0) return candidates
-  await holdProjection(ctx, rollupsName)
+  await lockProjection(ctx, rollupsName)
   const ahead = await behind(ctx, await unreadEvents(ctx, rollupsName, mostUnread))
   const still = candidates.filter((row) => !ahead.has(row.organisationId))
   const misplaced = still.filter((row) => row.what === 'place').map((row) => row.organisationId)
@@ -122,7 +122,7 @@ export async function reconcile(ctx: Context): Promise<Drift[] | undefined> {
 
 /** Days before yesterday and happenings of more than a month ago are let go. */
 async function forgetOld(ctx: Context): Promise<void> {
-  await holdProjection(ctx, rollupsName)
+  await lockProjection(ctx, rollupsName)
   await ctx.query(sql`delete from overview.own where length(period) = 10 and period < ${firstDayKept(ctx)}`)
   await ctx.query(sql`delete from overview.rollup where length(period) = 10 and period < ${firstDayKept(ctx)}`)
   await ctx.query(sql`delete from overview.happening where at < ${ctx.now}::timestamptz - interval '31 days'`)
@@ -143,7 +143,7 @@ const countAgain: Job = {
       const places = [...Map.groupBy(lacking, ({ organisationId }) => organisationId).values()]
       for (let from = 0; from < places.length; from += placesAtOnce) {
         await within(async (ctx) => {
-          await holdProjection(ctx, rollupsName)
+          await lockProjection(ctx, rollupsName)
           await settle(ctx, places.slice(from, from + placesAtOnce).flat())
         })
       }

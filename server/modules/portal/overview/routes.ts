@@ -1,11 +1,11 @@
 import * as contract from '#contract/portal/overview'
-import { handle, type Handled, handleStream, type Services } from '#platform'
+import { handle, type RouteHandler, handleStream, type Services } from '#platform'
 import { Followers } from './subscribers.ts'
 import { casesOf, governanceOf } from './governance.ts'
 import { listHappenings } from './activityFeed.ts'
 import { RememberedOverviews } from './cache.ts'
 
-export function routes(services: Services): Handled[] {
+export function routes(services: Services): RouteHandler[] {
   const followers = new Followers(services.pool)
   const overviews = new RememberedOverviews()
   return [

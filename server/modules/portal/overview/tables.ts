@@ -1,7 +1,7 @@
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
 /** Why so: docs/adr/0007-rollups.md. */
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   { table: 'overview.place', placement: 'distributed', by: 'county', open: 'no persons' },
   { table: 'overview.own', placement: 'distributed', by: 'county', open: 'no persons' },
   { table: 'overview.rollup', placement: 'distributed', by: 'county', open: 'no persons' },

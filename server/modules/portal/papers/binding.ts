@@ -11,22 +11,22 @@ import { getOrganisation } from '#modules/directory/organisations'
 import {
   addJob,
   type Caller,
-  cannot,
+  domainError,
   type Context,
   DomainError,
-  inNameOf,
+  onBehalfOf,
   insert,
   type Job,
   type MadeFile,
   type Node,
-  sentAgain,
-  type Sentence,
+  checkIdempotency,
+  type LocalizedText,
   type Services,
   sql,
   type StoredFile,
   transact,
-  translate,
-  type Within,
+  toDomainError,
+  type RunInTransaction,
 } from '#platform'
 import { Bundle } from './bundle.ts'
 import { fonts } from './fonts.ts'
@@ -49,7 +49,7 @@ export const list = (ctx: Context, node: Node): Promise<Shown[]> =>
 /** @throws DomainError ID_TAKEN */
 export async function ask(ctx: Context, node: Node, id: string, body: BodyOf<typeof contract.putYearbook>, origin: string): Promise<Shown> {
   const before = await ctx.find(sql<Shown>`select ${columns} from papers.yearbook where county = ${node.county} and id = ${id}`)
-  const known = sentAgain(before, { organisationId: node.id }, body)
+  const known = checkIdempotency(before, { organisationId: node.id }, body)
   if (known !== undefined) return known
   const asked = { county: node.county, id, organisationId: node.id, accountId: ctx.account.id, postId: ctx.post.id, ...body, origin }
   const row = await ctx.get(sql<Shown>`${insert('papers.yearbook', asked)} returning ${columns}`)
@@ -70,7 +70,7 @@ export async function take(ctx: Context, node: Node, id: string): Promise<{ file
   const row = await ctx.get(sql<{ fileId: string | null; year: number; form: Shown['form'] }>`
     select file_id, year, form from papers.yearbook where ${of(node)} and id = ${id}`)
   if (row.fileId === null) {
-    throw cannot('NOT_READY', '档案还在编制，完成后再下载。', 'The archive is still being bound; take it when it is ready.')
+    throw domainError('NOT_READY', '档案还在编制，完成后再下载。', 'The archive is still being bound; take it when it is ready.')
   }
   return { fileId: row.fileId, name: nameOf(node.name, row.year, row.form) }
 }
@@ -103,7 +103,7 @@ export const bindingJob = (services: Services): Job => ({
       await new Binding(services, asked, within).bind()
     } catch (error) {
       if (error instanceof Dropped) return
-      const { code, retryAfter, sentence } = translate(error)
+      const { code, retryAfter, sentence } = toDomainError(error)
       // A database that is away or busy: it is tried again.
       if (retryAfter !== undefined) throw error
       await within((ctx) =>
@@ -117,7 +117,7 @@ export const bindingJob = (services: Services): Job => ({
   },
 })
 
-const broken: Sentence = {
+const broken: LocalizedText = {
   zh: '编制时出了意外，没有做成。请再编制一次；如果还是这样，请联系管理员。',
   en: 'Something went wrong while it was bound. Ask for it once more; if that fails too, tell the administrator.',
 }
@@ -131,11 +131,11 @@ const mostBytes = 512 * 1024 ** 2
 class Binding {
   readonly #services: Services
   readonly #asked: Asked
-  readonly #within: Within
+  readonly #within: RunInTransaction
   #total = 0
   #done = 0
 
-  constructor(services: Services, asked: Asked, within: Within) {
+  constructor(services: Services, asked: Asked, within: RunInTransaction) {
     this.#services = services
     this.#asked = asked
     this.#within = within
@@ -255,7 +255,7 @@ class Binding {
       throw new DomainError('NOT_ALLOWED')
     }
     const { name } = await ctx.get(sql<{ name: string }>`select name from platform.account where id = ${accountId}`)
-    return { caller: inNameOf({ id: accountId, name, posts }, post, '编制年度档案'), node }
+    return { caller: onBehalfOf({ id: accountId, name, posts }, post, '编制年度档案'), node }
   }
 }
 
@@ -270,7 +270,7 @@ interface Year {
 }
 
 const tooLarge = () =>
-  cannot(
+  domainError(
     'TOO_MANY_RECORDS',
     '附件合计超过 512 MB，无法装进一个压缩包。请改用 PDF 一册，附件在原记录上下载。',
     'The attachments exceed 512 MB together. Choose the PDF; attachments can be taken from the records.',

@@ -7,9 +7,9 @@ import { createReadStream } from 'node:fs'
 import type { Readable } from 'node:stream'
 import { ZipFile } from 'yazl'
 import { gatheringStates } from '#contract/party-life/meetings'
-import { type KeptFile, outsideTransactions } from '#platform'
+import { type FileOnDisk, assertNoTransaction } from '#platform'
 import { grouped } from './verification.ts'
-import { dayInWords, fileName, type Gathering, kindsOf, nameOnDisk } from './format.ts'
+import { formatDay, fileName, type Gathering, kindsOf, nameOnDisk } from './format.ts'
 import type { Held } from './year.ts'
 
 interface Entry {
@@ -34,7 +34,7 @@ export class Bundle {
   readonly #mtime: Date
 
   constructor(name: string, year: number) {
-    outsideTransactions('an archive')
+    assertNoTransaction('an archive')
     this.#name = name
     this.#year = year
     this.#mtime = new Date(`${year}-12-31T16:00:00Z`)
@@ -57,7 +57,7 @@ export class Bundle {
   }
 
   /** A stored file; its hash is its name, so that it need not be read twice. */
-  #addKept(path: string, { path: onDisk, bytes, sha256 }: KeptFile): Entry {
+  #addKept(path: string, { path: onDisk, bytes, sha256 }: FileOnDisk): Entry {
     const options = { mtime: this.#mtime, size: bytes, compress: false }
     this.#zip.addReadStreamLazy(path, options, (done) => done(null, createReadStream(onDisk).on('error', this.#end)))
     this.#entries.push({ path, bytes, sha256 })
@@ -69,7 +69,7 @@ export class Bundle {
     record: Gathering,
     day: string,
     papers: readonly { name: string; content: Buffer }[],
-    files: readonly (KeptFile & { name: string })[],
+    files: readonly (FileOnDisk & { name: string })[],
   ): void {
     const place = String(this.#records.length + 1).padStart(3, '0')
     const folder = `记录/${place}_${nameOnDisk([day, record.title])}`
@@ -105,14 +105,14 @@ h3 { font-size: 1rem; margin: 1.4rem 0 .2rem } ul { margin: .2rem 0; padding-lef
 <p class="note">共 ${this.#records.length} 份已确认的记录。本页不需要网络；每个文件的校验值在 <a href="SHA256SUMS.txt">SHA256SUMS.txt</a>，可用 sha256sum -c 核对。</p>
 <h2>整册和台账</h2><ul>${common.map(link).join('')}</ul>
 <h2>记录</h2>${this.#records.map(section).join('\n')}
-${without.length === 0 ? '' : `<h2>未形成记录的安排</h2><ul>${without.map((row) => `<li>${safe(`${dayInWords(row.day)}　${row.title}（${gatheringStates.words[row.state].zh}）`)}</li>`).join('')}</ul>`}
+${without.length === 0 ? '' : `<h2>未形成记录的安排</h2><ul>${without.map((row) => `<li>${safe(`${formatDay(row.day)}　${row.title}（${gatheringStates.words[row.state].zh}）`)}</li>`).join('')}</ul>`}
 </main></body></html>
 `
   }
 }
 
 function section({ record, day, entries }: Listed): string {
-  return `<h3>${safe(`${dayInWords(day)}　${record.title}`)}</h3>
+  return `<h3>${safe(`${formatDay(day)}　${record.title}`)}</h3>
 <p>${safe(`${kindsOf(record)}　应到 ${record.expected} 人，实到 ${record.present} 人${record.place === '' ? '' : `　${record.place}`}`)}</p>
 <ul>${entries.map(link).join('')}</ul>${record.digest === null ? '' : `<p class="note">${record.altered ? '本件在确认之后被人直接在数据库里改过，请联系审计人员。' : `记录指纹（SHA-256）：${grouped(record.digest)}`}</p>`}`
 }
@@ -144,4 +144,4 @@ const endings: Record<string, string> = {
 }
 
 /** What the file is, whatever it was called. */
-const endingOf = ({ mediaType }: KeptFile): string => endings[mediaType] ?? 'bin'
+const endingOf = ({ mediaType }: FileOnDisk): string => endings[mediaType] ?? 'bin'

@@ -6,7 +6,7 @@ import {
   type Answers,
   type Attached,
   asked,
-  type Carried,
+  type CompiledCondition,
   type Field,
   type Form,
   groundAsText,
@@ -19,14 +19,14 @@ import {
   list,
   type Person,
 } from '#procedures'
-import type { Cell, Sheet } from './pdfDocument.ts'
-import { dayInWords } from './format.ts'
+import type { Cell, PdfDocument } from './pdfDocument.ts'
+import { formatDay } from './format.ts'
 
 export type Case = ReturnsOf<typeof getMyCase>
 export type Entry = Case['entries'][number]
 export type Guide = ReturnsOf<typeof getProcedure>
 
-export const formOf = (guide: Guide, name: string | null) => (guide.forms[name ?? ''] ?? {}) as unknown as Form<Carried>
+export const formOf = (guide: Guide, name: string | null) => (guide.forms[name ?? ''] ?? {}) as unknown as Form<CompiledCondition>
 
 export const machine = '系统自动办理'
 
@@ -52,10 +52,10 @@ function counted(files: readonly Attached[]): string {
 }
 
 /** One page bears no number; several do, so that a loose one is found again. */
-export const finished = (sheet: Sheet): Promise<Buffer> => sheet.finish(sheet.pages === 1 ? 1 : 0)
+export const finished = (sheet: PdfDocument): Promise<Buffer> => sheet.finish(sheet.pages === 1 ? 1 : 0)
 
 /** ■是 □否, or the answer; a line to write on where there is none. */
-export function written({ type, options = {} }: Field<Carried>, value: unknown): string {
+export function written({ type, options = {} }: Field<CompiledCondition>, value: unknown): string {
   const boxes = type === 'yes/no' ? { true: { zh: '是' }, false: { zh: '否' } } : options
   if (Object.keys(boxes).length > 0) {
     const chosen = (Array.isArray(value) ? value : [value]).map(String)
@@ -72,19 +72,19 @@ export function written({ type, options = {} }: Field<Carried>, value: unknown):
   if (value === undefined) return ''
   if (type === 'files') return counted(value as Attached[])
   if (type === 'spot' || type === 'outline') return `经纬度：${groundAsText(value)}`
-  if (type === 'day') return dayInWords(value as string)
+  if (type === 'day') return formatDay(value as string)
   if (typeof value === 'number') return type === 'money' ? inYuan(value) : String(value)
   return typeof value === 'string' ? value : ''
 }
 
-export const rowsOf = (form: Form<Carried>, answers: Answers | undefined): Cell[][] =>
+export const rowsOf = (form: Form<CompiledCondition>, answers: Answers | undefined): Cell[][] =>
   (answers === undefined ? Object.entries(form).filter(([, field]) => !isKnown(field)) : asked(form, answers)).map(([key, field]) => [
     { text: (answers === undefined ? field.words : (field.short ?? field.words)).zh, bold: true },
     { text: written(field, answers?.[key]) },
   ])
 
 /** Of a choice only what was chosen, and of a person what is known. */
-function said(field: Field<Carried>, answer: unknown): string {
+function said(field: Field<CompiledCondition>, answer: unknown): string {
   if (typeof answer === 'boolean') return answer ? '是' : '否'
   if (isPerson(answer)) return [answer.name, answer.identityNumber, answer.phone].filter(Boolean).join('\u3000')
   const { options } = field
@@ -95,7 +95,7 @@ function said(field: Field<Carried>, answer: unknown): string {
 }
 
 /** Answers as a record has them: nothing of what was left empty. @param keys of these questions alone */
-export const saidIn = (form: Form<Carried>, answers: Answers, keys?: readonly string[]): [question: string, answer: string][] =>
+export const saidIn = (form: Form<CompiledCondition>, answers: Answers, keys?: readonly string[]): [question: string, answer: string][] =>
   asked(form, answers).flatMap(([key, field]): [string, string][] => {
     const text = answers[key] === undefined || keys?.includes(key) === false ? '' : said(field, answers[key])
     return text === '' ? [] : [[(field.short ?? field.words).zh, text]]

@@ -1,16 +1,16 @@
 /** Papers of a case: the receipt, each paper a step gives, and the form when it is still empty. Service items have words of their own (itemPaper.ts). */
 import { numberInParts } from '#contract/core/cases'
-import { asked, type Carried, type Field, type Form, isOffice, isPerson, list, membersIn, peopleIn } from '#procedures'
+import { asked, type CompiledCondition, type Field, type Form, isOffice, isPerson, list, membersIn, peopleIn } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { type Case, type Entry, finished, formOf, type Guide, latest, machine, remedy, rowsOf, saidIn, written } from './caseFormat.ts'
 import { fonts } from './fonts.ts'
-import { body, type Cell, centred, note, Sheet, small } from './pdfDocument.ts'
-import { dayInWords, timeOf } from './format.ts'
+import { body, type Cell, centred, note, PdfDocument, small } from './pdfDocument.ts'
+import { formatDay, timeOf } from './format.ts'
 
 /** The form as it is filled in by hand and taken to a counter. */
 export async function writeEmptyForm(guide: Guide, now: Date): Promise<Buffer> {
   const title = `${guide.words.zh}申请表`
-  const sheet = new Sheet(await fonts(), { title, foot: title, at: now })
+  const sheet = new PdfDocument(await fonts(), { title, foot: title, at: now })
   sheet.title(title)
   const hasPlace = guide.of === 'place'
   const home: Cell[][] = hasPlace ? [[{ text: '您住在哪个乡镇、哪个村？', bold: true }, { text: '' }]] : []
@@ -26,25 +26,25 @@ export async function writeEmptyForm(guide: Guide, now: Date): Promise<Buffer> {
 async function writePoster(whole: Case, entry: Case['entries'][number], guide: Guide, now: Date): Promise<Buffer> {
   const told = whole.entries.slice(0, whole.entries.indexOf(entry)).findLast(({ form }) => form === guide.opens)
   const [[, title] = [whole.words.zh, whole.words.zh], ...rest] = asked(formOf(guide, guide.opens), told?.answers ?? {}).flatMap(
-    ([key, field]): [Field<Carried>, string][] => {
+    ([key, field]): [Field<CompiledCondition>, string][] => {
       const text = field.options === undefined ? written(field, told?.answers[key]) : ''
       return text === '' ? [] : [[field, text]]
     },
   )
-  const sheet = new Sheet(await fonts(), { title, foot: `${whole.words.zh}　${whole.number}`, at: now })
+  const sheet = new PdfDocument(await fonts(), { title, foot: `${whole.words.zh}　${whole.number}`, at: now })
   sheet.title(title)
   for (const [{ long, words, short = words }, text] of rest)
     if (long === true) sheet.paragraph(text)
     else sheet.paragraph(`${short.zh}：${text}`, small)
   sheet.gap(body.lead)
   sheet.right(whole.office, body)
-  sheet.right(dayInWords(entry.on), body)
+  sheet.right(formatDay(entry.on), body)
   return sheet.finish(1)
 }
 
 /** The record of a case for the file of its office: what it was about, and each step up to this one with its time. */
 async function writeRecord(whole: Case, entry: Entry, guide: Guide, title: string, now: Date, foot: string): Promise<Buffer> {
-  const sheet = new Sheet(await fonts(), { title, foot, at: now })
+  const sheet = new PdfDocument(await fonts(), { title, foot, at: now })
   sheet.title(title)
   sheet.right(`办件编号　${numberInParts(whole.number)}`, small, 0)
   sheet.gap(8)
@@ -60,7 +60,7 @@ async function writeRecord(whole: Case, entry: Entry, guide: Guide, title: strin
     // Of the opening only what the table above no longer says.
     const said = step === 'open' ? Object.fromEntries(Object.entries(answers).filter(([key, answer]) => known[key] !== answer)) : answers
     const lines = [step === 'open' ? '登记' : words.zh, ...saidIn(formOf(guide, form), said).map((row) => row.join('：'))]
-    return [centred([dayInWords(on), ...(at === undefined ? [] : [timeOf(at)])].join('\n')), centred(by.zh), { text: lines.join('\n') }]
+    return [centred([formatDay(on), ...(at === undefined ? [] : [timeOf(at)])].join('\n')), centred(by.zh), { text: lines.join('\n') }]
   })
   sheet.table([110, 112, 226], rows, { head: ['时间', '经办', '经过'].map((text) => centred(text, true)) })
   sheet.signatures(['经办人签名', '负责人签名'])
@@ -68,7 +68,7 @@ async function writeRecord(whole: Case, entry: Entry, guide: Guide, title: strin
 }
 
 /** Whoever lends the room, or shows a certificate, holds this paper alone: it says what was asked, and what else lists show. */
-function toldIn(guide: Guide, whole: Case, entry: Entry): Form<Carried> {
+function toldIn(guide: Guide, whole: Case, entry: Entry): Form<CompiledCondition> {
   const known = latest(guide, whole, entry)
   const fields = Object.keys(guide.forms).flatMap((name) =>
     Object.entries(formOf(guide, name)).filter(
@@ -123,7 +123,7 @@ export async function writeCasePaper(
   const [opening] = whole.entries
   const [[, person] = []] = peopleIn(opening?.answers ?? {})
   const [[, member] = []] = membersIn(opening?.answers ?? {})
-  const sheet = new Sheet(await fonts(), { title, foot, at: now })
+  const sheet = new PdfDocument(await fonts(), { title, foot, at: now })
   sheet.title(title)
   sheet.right(`办件编号　${numberInParts(whole.number)}`, small, 0)
   sheet.gap(8)
@@ -134,7 +134,7 @@ export async function writeCasePaper(
   // Somebody who asks for themselves and is not asked who they are is not called by name.
   const name = (person ?? member)?.name ?? (whole.organisationId === null ? undefined : opening?.by.zh)
   if (name !== undefined && reads === undefined) sheet.paragraph(`${name}：`, body, 0)
-  const asks = member === undefined ? `您于${dayInWords(whole.openedOn)}申请的“${whole.words.zh}”` : `您的“${whole.words.zh}”`
+  const asks = member === undefined ? `您于${formatDay(whole.openedOn)}申请的“${whole.words.zh}”` : `您的“${whole.words.zh}”`
   if (reads !== undefined) {
     // A salutation stands at the margin.
     for (const text of worded(reads, guide, whole, entry)) sheet.paragraph(text, body, text.endsWith('：') ? 0 : undefined)
@@ -157,11 +157,11 @@ export async function writeCasePaper(
     const [turn] = whole.waitsFor
     const [promised] = whole.clocks
     if (last && turn?.due !== undefined && turn.due !== null && turn.name.zh !== whole.office)
-      sheet.paragraph(`请在${dayInWords(turn.due)}前办理。`, small)
+      sheet.paragraph(`请在${formatDay(turn.due)}前办理。`, small)
     else if (last && promised?.due !== undefined && promised.due !== null)
-      sheet.paragraph(`承诺在${dayInWords(promised.due)}前办完。`, small)
+      sheet.paragraph(`承诺在${formatDay(promised.due)}前办完。`, small)
   }
   sheet.paragraph(`依据：${guide.source.zh}`, note, 0)
-  sheet.closing(entry.step === 'open' ? whole.office : signed, `（盖章）${dayInWords(entry.on)}`)
+  sheet.closing(entry.step === 'open' ? whole.office : signed, `（盖章）${formatDay(entry.on)}`)
   return { title, content: await (mark === '' ? finished(sheet) : sheet.finish()) }
 }

@@ -1,5 +1,5 @@
 /** Papers of cases are written from what their reader may see, with the rights of whoever asks. */
-import { consequences, readShown } from '#modules/core/cases'
+import { stepHooks, readShown } from '#modules/core/cases'
 import { handOut } from '#modules/core/certificates'
 import { getCasePaper, getFollowedPaper, getMyCasePaper } from '#contract/core/caseDocuments'
 import * as cases from '#contract/core/cases'
@@ -7,7 +7,7 @@ import { getProcedure, getProcedurePaper } from '#contract/core/procedures'
 import type { Operation } from '#contract/operation'
 import { getItem } from '#contract/public-services/services'
 import { kindOf } from '#procedures'
-import { type Call, type Caller, type Context, DomainError, type Handled, type Services } from '#platform'
+import { type Call, type Caller, type Context, DomainError, type RouteHandler, type Services } from '#platform'
 import { writeCasePaper, writeEmptyForm } from './casePaper.ts'
 import type { Case, Guide } from './caseFormat.ts'
 import { isCertificate, writeCertificate } from './certificatePaper.ts'
@@ -16,7 +16,7 @@ import { type Item, writeItemForm, writeItemPaper } from './itemPaper.ts'
 import { transferPaper } from './transferPaper.ts'
 import { fileName } from './format.ts'
 
-export function caseRoutes(services: Services): Handled[] {
+export function caseRoutes(services: Services): RouteHandler[] {
   const { perform } = services
   /** The guide of a service item or of one thing in life; undefined for any other procedure. */
   const itemOf = async (ctx: Context, caller: Caller, { code, version }: Guide) =>
@@ -37,7 +37,7 @@ export function caseRoutes(services: Services): Handled[] {
       return () => writeCertificate(shown, certificate, guide)
     }
     const item = await itemOf(ctx, caller, guide)
-    const [follows, title = '收件回执'] = [consequences.get(guide.code), shown.entries.find(({ id }) => id === entryId)?.paper?.zh]
+    const [follows, title = '收件回执'] = [stepHooks.get(guide.code), shown.entries.find(({ id }) => id === entryId)?.paper?.zh]
     const mark = await follows?.seen?.(ctx, services, await readShown(ctx, services, shown), title)
     if (item === undefined)
       return transferPaper(shown, entryId, guide, ctx.now) ?? (() => writeCasePaper(shown, entryId, guide, ctx.now, mark))

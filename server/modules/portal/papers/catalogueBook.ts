@@ -3,7 +3,7 @@ import { PassThrough } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 import { setImmediate } from 'node:timers/promises'
 import exceljs from 'exceljs'
-import { outsideTransactions } from '#platform'
+import { assertNoTransaction } from '#platform'
 import { columnsOf, type Item, partNames, parts, rowsOfPart, whatMayStand } from '#procedures/services'
 
 const how = [
@@ -18,7 +18,7 @@ const itemsAtATime = 20
 
 /** @param today YYYY-MM-DD */
 export async function catalogueBook(items: readonly Item[], today: string): Promise<Buffer> {
-  outsideTransactions('the catalogue')
+  assertNoTransaction('the catalogue')
   const stream = new PassThrough()
   const content = buffer(stream)
   const book = new exceljs.stream.xlsx.WorkbookWriter({ stream, useStyles: true, useSharedStrings: true })

@@ -6,8 +6,8 @@ import { findItem, findProcedure } from '#procedures/definitions'
 import { maskIdentity } from '#rules'
 import { asSentence, type Case, finished, formOf, type Guide, inYuan, latest, remedy, ruled, saidIn } from './caseFormat.ts'
 import { fonts } from './fonts.ts'
-import { body, centred, note, Sheet, small } from './pdfDocument.ts'
-import { dayInWords, dayOfMoment } from './format.ts'
+import { body, centred, note, PdfDocument, small } from './pdfDocument.ts'
+import { formatDay, dayOfMoment } from './format.ts'
 
 /** Some 105 modules of 0.5 mm: a phone reads it from a photocopy. */
 const codeSide = 148
@@ -56,18 +56,18 @@ async function writeValid(whole: Case, certificate: HandedOut, guide: Guide, add
   // Some results are decisions, which nobody holds.
   const ruling = ruled(known)
   const isDecision = ruling !== undefined || /(决定|裁决)书$/.test(title)
-  const again = `第${present.edition - 1}次，${dayInWords(dayOfMoment(present.issuedAt))}；以前所发的作废`
+  const again = `第${present.edition - 1}次，${formatDay(dayOfMoment(present.issuedAt))}；以前所发的作废`
   const facts = [
     [isDecision || holder !== person?.name ? '申请人' : '持证人', person?.name ?? ''],
     ['身份证号', person === undefined ? '' : maskIdentity(person.identityNumber)],
     ['事项', whole.words.zh === title ? '' : whole.words.zh],
     ...certified(whole, guide, known),
-    ['有效期', validUntil === null ? '' : `${dayInWords(validFrom)}至${dayInWords(validUntil)}`],
+    ['有效期', validUntil === null ? '' : `${formatDay(validFrom)}至${formatDay(validUntil)}`],
     ['补发', present.edition === 1 ? '' : again],
   ].filter(([, text]) => text !== '')
   const ground = known['promise'] === true ? '和申请人的承诺' : ruling === undefined ? '，经审查符合条件' : ''
   const isFull = facts.length > 6 || ruling !== undefined
-  const sheet = new Sheet(await fonts(), { title, foot: `${title}　${whole.number}`, at: new Date(present.issuedAt) })
+  const sheet = new PdfDocument(await fonts(), { title, foot: `${title}　${whole.number}`, at: new Date(present.issuedAt) })
   sheet.centred(title, { ...heading, size: Math.max(20, Math.min(heading.size, Math.floor(440 / title.length))) }, true)
   sheet.centred(`编号　${numberInParts(whole.number)}`, { size: 12, lead: 30 })
   sheet.gap(isFull ? 8 : 28)
@@ -90,7 +90,7 @@ async function writeValid(whole: Case, certificate: HandedOut, guide: Guide, add
   sheet.gap(36)
   sheet.right(`${isDecision ? '决定' : '发证'}机关（盖章）`, small, 0)
   sheet.right(present.office, present.office.length > 19 ? note : small, 0)
-  sheet.right(dayInWords(validFrom), small, 0)
+  sheet.right(formatDay(validFrom), small, 0)
   sheet.gap(sheet.room - below)
   sheet.paragraph(`用手机扫码核验，不用登录；请认准网址 ${new URL(address).host}。\n码里有电子签名，没有完整姓名和身份证号。`, note, 0)
   for (let index = 0; index < sheet.pages; index += 1) sheet.onPage(index, () => sheet.frame())
@@ -101,14 +101,14 @@ async function writeValid(whole: Case, certificate: HandedOut, guide: Guide, add
 async function writeRevocation(whole: Case, { title: { zh: name }, holder, validFrom, present, issuer }: HandedOut) {
   const title = '撤销决定书'
   const day = present.endedOn ?? validFrom
-  const sheet = new Sheet(await fonts(), { title, foot: `${name}　${whole.number}`, at: new Date(`${day}T00:00:00+08:00`) })
+  const sheet = new PdfDocument(await fonts(), { title, foot: `${name}　${whole.number}`, at: new Date(`${day}T00:00:00+08:00`) })
   sheet.title(title)
   sheet.right(`办件编号　${numberInParts(whole.number)}`, small, 0)
   sheet.gap(8)
   if (holder !== '') sheet.paragraph(`${holder}：`, body, 0)
-  sheet.paragraph(`${dayInWords(validFrom)}发给您的“${name}”，现决定撤销，自${dayInWords(day)}起不得再使用。理由如下：`)
+  sheet.paragraph(`${formatDay(validFrom)}发给您的“${name}”，现决定撤销，自${formatDay(day)}起不得再使用。理由如下：`)
   sheet.paragraph(asSentence(present.reason))
   sheet.paragraph(remedy)
-  sheet.closing(issuer.name, `（盖章）${dayInWords(day)}`)
+  sheet.closing(issuer.name, `（盖章）${formatDay(day)}`)
   return { title, content: await finished(sheet) }
 }

@@ -8,7 +8,7 @@ import type { BodyOf } from '#contract/operation'
 import { holds, reaches } from '#contract/roles'
 import { reachOf, listMine, listOwnGatherings, revisionsOf } from '#modules/party-life/meetings'
 import { namesOf } from '#modules/directory/organisations'
-import { cannot, type Context, DomainError, inNameOf, type Node, type Post, sentAgain, type Services, sql } from '#platform'
+import { domainError, type Context, DomainError, onBehalfOf, type Node, type Post, checkIdempotency, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { type CalendarEntry, writeCalendar } from './calendar.ts'
 
@@ -39,7 +39,11 @@ const readingPost = (posts: readonly Post[], node: Node): Post | undefined =>
   posts.find((post) => holds(post.role, 'read:gathering') && reaches(post, node))
 
 const tooMany = () =>
-  cannot('TOO_MANY_FEEDS', `最多 ${mostFeeds} 个日历订阅，请先停用不用的。`, `At most ${mostFeeds} feeds; revoke one you no longer use.`)
+  domainError(
+    'TOO_MANY_FEEDS',
+    `最多 ${mostFeeds} 个日历订阅，请先停用不用的。`,
+    `At most ${mostFeeds} feeds; revoke one you no longer use.`,
+  )
 
 /** The same request twice is one feed. @throws DomainError NOT_FOUND, ID_TAKEN, TOO_MANY_FEEDS */
 export async function put(
@@ -51,7 +55,7 @@ export async function put(
   const { id: accountId, posts } = ctx.account
   const before = await ctx.find(sql<Omit<Shown, 'organisationName'> & { isOwn: boolean }>`
     select ${columns}, account_id = ${accountId} and ${hasToken(services, token)} as "isOwn" from papers.feed where id = ${id}`)
-  const known = sentAgain(before, { isOwn: true }, { organisationId })
+  const known = checkIdempotency(before, { isOwn: true }, { organisationId })
   if (known !== undefined) {
     const { isOwn: _own, ...row } = known
     return (await named(ctx, [row]))[0] as Shown
@@ -95,7 +99,7 @@ export async function read(ctx: Context, services: Services, token: string): Pro
   const today = dayOf(ctx.now)
   await ctx.query(sql`update papers.feed set read_on = ${today} where id = ${feed.id} and read_on is distinct from ${today}`)
   const asOwner = <T>(post: Post | null, work: (part: Context) => Promise<T>) =>
-    ctx.as(inNameOf({ id: owner, name, subjectId, posts }, post), work)
+    ctx.as(onBehalfOf({ id: owner, name, subjectId, posts }, post), work)
   if (feed.organisationId === null) {
     const home = posts.find((post) => post.role === 'MEMBER')
     const entries = await asOwner(null, entriesOf)

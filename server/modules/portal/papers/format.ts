@@ -20,7 +20,7 @@ export const isSettled = ({ state }: Pick<Gathering, 'state'>): boolean => state
 const weekdays = ['日', '一', '二', '三', '四', '五', '六']
 
 /** 2026年11月5日. @param day `YYYY-MM-DD` */
-export function dayInWords(day: string): string {
+export function formatDay(day: string): string {
   const [year, month, date] = day.split('-').map(Number)
   return `${year}年${month}月${date}日`
 }
@@ -34,7 +34,7 @@ export const timeOf = (moment: string): string => new Date(Date.parse(moment) + 
 /** 2026年11月5日（星期四）. */
 export function dateOf(moment: string): string {
   const day = dayOfMoment(moment)
-  return `${dayInWords(day)}（星期${weekdays[new Date(`${day}T00:00:00Z`).getUTCDay()] ?? ''}）`
+  return `${formatDay(day)}（星期${weekdays[new Date(`${day}T00:00:00Z`).getUTCDay()] ?? ''}）`
 }
 
 /** 2026年11月5日（星期四）19:30至21:00. */

@@ -1,6 +1,6 @@
 /** Answering with a file. */
 import type { Operation, ReturnsOf } from '#contract/operation'
-import { type Call, type Context, type Handled, handleInSteps } from '#platform'
+import { type Call, type Context, type RouteHandler, handleInSteps } from '#platform'
 
 interface Written {
   content: Buffer
@@ -19,7 +19,7 @@ export const handlePaper = <O extends Operation>(
   read: (ctx: Context, call: Call<O>) => Promise<() => Promise<Written>>,
   limit = paperLimit,
   guards?: Parameters<typeof handleInSteps<O>>[3],
-): Handled =>
+): RouteHandler =>
   handleInSteps(
     operation,
     async (call, within) => {

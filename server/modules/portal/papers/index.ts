@@ -14,8 +14,8 @@ export { type Column, excel, workbook } from './ledgers.ts'
 export { breakLines, naturalWidth } from './lineBreaking.ts'
 export { Pen } from './drawing.ts'
 export { agreedIfLarge } from './routes.ts'
-export { body, type Cell, centred, note, Sheet, small } from './pdfDocument.ts'
-export { dayInWords, fileName } from './format.ts'
+export { body, type Cell, centred, note, PdfDocument, small } from './pdfDocument.ts'
+export { formatDay, fileName } from './format.ts'
 
 export const papers: Module = {
   name: 'papers',
@@ -23,3 +23,4 @@ export const papers: Module = {
   handlers: (services) => [...routes(services), ...caseRoutes(services)],
   jobs: (services) => [bindingJob(services)],
 }
+export * from './deprecated.ts'

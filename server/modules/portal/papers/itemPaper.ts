@@ -2,7 +2,7 @@
  * The papers of a service item and of one thing in life, in the words that the law asks for. Each says what held on its day, whenever it is printed.
  * Source: 行政许可法 32, 38, 45, 69.
  */
-import type { Whole } from '#modules/core/cases'
+import type { CaseDetail } from '#modules/core/cases'
 import { numberInParts } from '#contract/core/cases'
 import type { ReturnsOf } from '#contract/operation'
 import type { getItem } from '#contract/public-services/services'
@@ -10,8 +10,8 @@ import { type Answers, type Clock, clocksOf, dueHere, timeInWords } from '#proce
 import { cited, mendingSteps } from '#procedures/services'
 import { asSentence, type Case, finished, formOf, type Guide, inYuan, latest, remedy, rowsOf, ruled, saidIn } from './caseFormat.ts'
 import { fonts } from './fonts.ts'
-import { body, centred, note, Sheet, small } from './pdfDocument.ts'
-import { dayInWords } from './format.ts'
+import { body, centred, note, PdfDocument, small } from './pdfDocument.ts'
+import { formatDay } from './format.ts'
 
 export type Item = ReturnsOf<typeof getItem>
 type Fact = [name: string, text: string]
@@ -42,7 +42,7 @@ interface Wording {
 }
 
 const before = (due: Clock['due']): string =>
-  due === null ? '规定期限内' : `${dayInWords(due.day)}前${due.provisional ? '（节假日公布后再核定）' : ''}`
+  due === null ? '规定期限内' : `${formatDay(due.day)}前${due.provisional ? '（节假日公布后再核定）' : ''}`
 
 /** One thing in life rests on the laws of all its items, which would fill the page. */
 const basisOf = ({ parts, basis }: Item): string => (parts.length > 0 ? '见各事项的办事指南' : basis.map((one) => cited(one).zh).join(''))
@@ -89,7 +89,7 @@ const wordings: Record<string, (then: Then) => Wording> = {
   }),
   ACCEPTED: (then) => {
     const { asked, step, clocks } = then
-    const since = dayInWords(clocks[0]?.since ?? '')
+    const since = formatDay(clocks[0]?.since ?? '')
     const how = { silence: `在规定期限内没有告知补正，自${since}起即为受理`, join: '已随“一件事”一并受理' }[step]
     return { says: [`${asked}，${how ?? '材料齐全、符合法定形式，决定予以受理'}。`], facts: terms(then) }
   },
@@ -137,7 +137,7 @@ const wordings: Record<string, (then: Then) => Wording> = {
 const alike: Record<string, string> = { RUNNING: 'ACCEPTED' }
 
 /** @param shown as its reader may see it, with their masks @returns undefined where that entry gave no paper */
-export async function writeItemPaper(shown: Case, whole: Whole, entryId: string, guide: Guide, item: Item) {
+export async function writeItemPaper(shown: Case, whole: CaseDetail, entryId: string, guide: Guide, item: Item) {
   const n = shown.entries.findIndex(({ id }) => id === entryId)
   const [entry, row] = [shown.entries[n], whole.rows[n]]
   const title = n === 0 ? '收件回执' : entry?.paper?.zh
@@ -149,7 +149,7 @@ export async function writeItemPaper(shown: Case, whole: Whole, entryId: string,
   const isMend = mendingSteps.includes(row.step)
   const wording = (wordings[isMend ? 'mend' : row.step] ?? wordings[alike[row.state] ?? row.state] ?? granted)({
     item,
-    asked: `您于${dayInWords(shown.openedOn)}提出的“${shown.words.zh}”申请`,
+    asked: `您于${formatDay(shown.openedOn)}提出的“${shown.words.zh}”申请`,
     step: entry.step,
     known,
     said: (...keys) => saidIn(application, known, keys.length === 0 ? undefined : keys),
@@ -161,7 +161,7 @@ export async function writeItemPaper(shown: Case, whole: Whole, entryId: string,
     clocks: clocksOf(whole.defined, life),
     decider,
   })
-  const sheet = new Sheet(await fonts(), { title, foot: `${shown.words.zh}　${shown.number}`, at: new Date(entry.at ?? entry.on) })
+  const sheet = new PdfDocument(await fonts(), { title, foot: `${shown.words.zh}　${shown.number}`, at: new Date(entry.at ?? entry.on) })
   sheet.title(title)
   sheet.right(`办件编号　${numberInParts(shown.number)}`, small, 0)
   sheet.gap(8)
@@ -179,14 +179,14 @@ export async function writeItemPaper(shown: Case, whole: Whole, entryId: string,
   sheet.paragraph(`依据：${basisOf(item)}`, note, 0)
   // A receipt is of whoever took the papers, a grant of whoever decides, and what the machine did of the window.
   const taker = row.nodeId === null ? shown.office : entry.by.zh.replace(/代办$/, '')
-  sheet.closing(isMend || row.state in wordings || row.state in alike ? taker : decider, `（盖章）${dayInWords(entry.on)}`)
+  sheet.closing(isMend || row.state in wordings || row.state in alike ? taker : decider, `（盖章）${formatDay(entry.on)}`)
   return { title, content: await finished(sheet) }
 }
 
 /** The form of an item as it is filled in by hand: with the papers to bring, the fee and the time. */
 export async function writeItemForm(guide: Guide, item: Item, now: Date): Promise<Buffer> {
   const title = `${guide.words.zh}申请表`
-  const sheet = new Sheet(await fonts(), { title, foot: title, at: now })
+  const sheet = new PdfDocument(await fonts(), { title, foot: title, at: now })
   sheet.title(title)
   const fields = Object.entries(formOf(guide, guide.opens)).filter(([, { type, atCounter }]) => type !== 'files' && atCounter !== true)
   const home = [{ text: '您住在哪个乡镇、哪个村？', bold: true }, { text: '' }]

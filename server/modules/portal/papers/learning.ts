@@ -2,9 +2,9 @@
 import type { z } from 'zod'
 import type { Ledger } from '#contract/party-life/study'
 import type { Node } from '#platform'
-import { everywhere, inHours, tenthsOf } from '#rules'
+import { nationalDefault, inHours, tenthsOf } from '#rules'
 import { fonts } from './fonts.ts'
-import { centred, note, Sheet, small } from './pdfDocument.ts'
+import { centred, note, PdfDocument, small } from './pdfDocument.ts'
 
 /** @param home where they belong, if anywhere @param today the day it is drawn */
 export async function writeLearning(
@@ -12,13 +12,13 @@ export async function writeLearning(
   { name, home, today }: { name: string; home: Node | undefined; today: string },
 ): Promise<Buffer> {
   const title = `${year}年党员学习台账`
-  const sheet = new Sheet(await fonts(), { title: `${name} ${title}`, foot: `${name}　${title}`, at: new Date(today) })
+  const sheet = new PdfDocument(await fonts(), { title: `${name} ${title}`, foot: `${name}　${title}`, at: new Date(today) })
   sheet.title(title)
   sheet.centred([name, home?.name ?? ''].join('　').trim(), small)
   sheet.gap(12)
   sheet.paragraph(learning.sentence.zh, small, 0)
   sheet.gap(12)
-  const when = { on: `${year}-01-01`, at: home?.county ?? everywhere.at }
+  const when = { on: `${year}-01-01`, at: home?.county ?? nationalDefault.at }
   const together = items.map(({ heldOn: on, title: held, studied, training, minutes }) => {
     return { on, what: [held, studied.join('、')].filter((part) => part !== '').join('：'), training, minutes }
   })

@@ -2,8 +2,8 @@
 import exceljs from 'exceljs'
 import { dutyStates } from '#contract/party-life/duties'
 import { gatheringModes, gatheringStates, segmentKinds } from '#contract/party-life/meetings'
-import { type Context, type Node, outsideTransactions } from '#platform'
-import { type Carried, cellOf, headOf, type Register, unitHead, untilHead, versionHead } from '#procedures'
+import { type Context, type Node, assertNoTransaction } from '#platform'
+import { type CompiledCondition, cellOf, headOf, type Register, unitHead, untilHead, versionHead } from '#procedures'
 import type { RegisterEntry } from '#modules/directory/registers'
 import { floatStateWords, gatheringKinds } from '#rules'
 import { dayOfMoment, type Gathering, kindsOf, tight, timeOf } from './format.ts'
@@ -108,7 +108,7 @@ export async function workbook<Row>(
   rows: readonly Row[],
   about: readonly string[],
 ): Promise<Buffer> {
-  outsideTransactions('a ledger')
+  assertNoTransaction('a ledger')
   const book = new exceljs.Workbook()
   book.creator = '一公里 Yigongli'
   const sheet = book.addWorksheet(sheetName, {
@@ -183,7 +183,7 @@ const passWords: Record<NonNullable<FloatingRow['passState']>, string> = {
 /** A register in the columns in which a sheet is taken in again; `说明` says what may stand in them. */
 export function registerBook(
   node: Node,
-  { words, about, fields, isPlace }: Register<Carried>,
+  { words, about, fields, isPlace }: Register<CompiledCondition>,
   rows: readonly RegisterEntry[],
 ): Promise<Buffer> {
   const asked = Object.entries(fields)

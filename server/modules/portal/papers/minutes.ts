@@ -2,7 +2,7 @@
 import { gatheringModes, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
 import { inChinese } from '#rules'
 import { proof, type Reader } from './verification.ts'
-import { type Cell, centred, type Sheet, small } from './pdfDocument.ts'
+import { type Cell, centred, type PdfDocument, small } from './pdfDocument.ts'
 import { voteInWords } from './votes.ts'
 import { dateOf, dayOfMoment, type Gathering, isSettled, kindsOf, nameIn, spanOf, tight, timeOf } from './format.ts'
 
@@ -56,21 +56,21 @@ function facts(gathering: Gathering, reader: Reader): Cell[][] {
 }
 
 /** What was said, by whom; a proposal is called one. */
-function speeches(sheet: Sheet, gathering: Gathering, of: (itemId: string | null) => boolean): void {
+function speeches(sheet: PdfDocument, gathering: Gathering, of: (itemId: string | null) => boolean): void {
   const names = new Map(gathering.roster.map((row) => [row.memberId, nameIn(row)]))
   for (const { memberId, gist, proposal } of gathering.speeches.filter(({ itemId }) => of(itemId))) {
     sheet.paragraph([{ text: `${names.get(memberId) ?? ''}${proposal ? '（提议）' : ''}：`, bold: true }, { text: gist }], small)
   }
 }
 
-function votes(sheet: Sheet, gathering: Gathering, of: (itemId: string) => boolean): void {
+function votes(sheet: PdfDocument, gathering: Gathering, of: (itemId: string) => boolean): void {
   for (const vote of gathering.resolutions.filter(({ itemId }) => of(itemId))) {
     sheet.paragraph([{ text: '决议：', bold: true }, { text: `${vote.title}。${voteInWords(vote)}` }], small)
   }
 }
 
 /** Item by item: what it was about, what was said, what was decided; then what belongs to no item. */
-function items(sheet: Sheet, gathering: Gathering): void {
+function items(sheet: PdfDocument, gathering: Gathering): void {
   const known = new Set(gathering.agenda.map(({ id }) => id))
   gathering.agenda.forEach((item, i) => {
     sheet.heading(`${inChinese(i + 1)}、${item.title}`, small)
@@ -85,7 +85,7 @@ function items(sheet: Sheet, gathering: Gathering): void {
 }
 
 /** What members on the way said to it; the recorder decided whether it counts as taking part. */
-function contributions(sheet: Sheet, gathering: Gathering): void {
+function contributions(sheet: PdfDocument, gathering: Gathering): void {
   if (gathering.contributions.length === 0) return
   sheet.heading('途中参加', small)
   for (const { name, text, file, counts } of gathering.contributions) {
@@ -95,7 +95,7 @@ function contributions(sheet: Sheet, gathering: Gathering): void {
 }
 
 /** Whoever has signed on the platform need not sign again on paper. */
-function signatures(sheet: Sheet, { signatures: signed }: Gathering): void {
+function signatures(sheet: PdfDocument, { signatures: signed }: Gathering): void {
   const roles = [
     ['HOST', '主持人'],
     ['RECORDER', '记录人'],
@@ -109,7 +109,7 @@ function signatures(sheet: Sheet, { signatures: signed }: Gathering): void {
   }
 }
 
-function amendments(sheet: Sheet, gathering: Gathering): void {
+function amendments(sheet: PdfDocument, gathering: Gathering): void {
   if (gathering.amendments.length === 0) return
   sheet.heading('确认后的更正（原文保留）', small)
   sheet.table(
@@ -124,13 +124,13 @@ function amendments(sheet: Sheet, gathering: Gathering): void {
 /** What the signatures and the line below them take. */
 const endHeight = small.lead * 4
 
-function attachments(sheet: Sheet, { files }: Gathering): void {
+function attachments(sheet: PdfDocument, { files }: Gathering): void {
   if (files.length === 0) return
   sheet.heading('附件', small)
   files.forEach(({ name }, i) => sheet.paragraph(`${i + 1}. ${name}`, small, undefined, i === files.length - 1 ? endHeight : 0))
 }
 
-export function writeMinutes(sheet: Sheet, gathering: Gathering, reader: Reader): void {
+export function writeMinutes(sheet: PdfDocument, gathering: Gathering, reader: Reader): void {
   const settled = isSettled(gathering)
   sheet.title(gathering.organisationName, `${kindsOf(gathering)}记录${settled ? '' : '（未确认稿）'}`)
   sheet.table([70, 154, 70, 154], facts(gathering, reader))

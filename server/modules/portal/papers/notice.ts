@@ -2,7 +2,7 @@
 import { gatheringModes } from '#contract/party-life/meetings'
 import { inChinese } from '#rules'
 import { pointer, type Reader } from './verification.ts'
-import { body, type Sheet } from './pdfDocument.ts'
+import { body, type PdfDocument } from './pdfDocument.ts'
 import { dateOf, type Gathering, kindsOf, timeOf } from './format.ts'
 
 /** Whom it is addressed to. */
@@ -16,7 +16,7 @@ function addressees({ segments, roster, aboveBranches }: Gathering): string {
 const isMeeting = ({ segments }: Gathering) => segments.some(({ kind }) => kind.endsWith('MEETING'))
 
 /** @param today the day it is dated with, `2026年11月5日` */
-export function writeNotice(sheet: Sheet, gathering: Gathering, reader: Reader, today: string): void {
+export function writeNotice(sheet: PdfDocument, gathering: Gathering, reader: Reader, today: string): void {
   const { plannedStart, place, mode, agenda, title } = gathering
   const verb = isMeeting(gathering) ? '召开' : '开展'
   const what = kindsOf(gathering)

@@ -1,13 +1,13 @@
 /** One paper of one gathering. */
 import { paperKinds } from '#contract/portal/papers'
-import { cannot, Thread } from '#platform'
+import { domainError, WorkerThread } from '#platform'
 import { type Reader, shortDigest } from './verification.ts'
 import type { SheetOptions } from './pdfDocument.ts'
 import { dayOf, fileName, type Gathering } from './format.ts'
 
 export type PaperKind = (typeof paperKinds)[number]
 
-const nothing = (zh: string, en: string) => cannot('NOTHING_ON_RECORD', zh, en)
+const nothing = (zh: string, en: string) => domainError('NOTHING_ON_RECORD', zh, en)
 
 /** @throws DomainError NOTHING_ON_RECORD when there is nothing to write in it */
 function refuseEmpty(gathering: Gathering, kind: PaperKind): void {
@@ -31,7 +31,7 @@ export interface Wanted {
 }
 export type Written = Uint8Array | { failed: string }
 
-const writing = new Thread<Wanted, Written>(new URL('./render.worker.ts', import.meta.url), 'a paper')
+const writing = new WorkerThread<Wanted, Written>(new URL('./render.worker.ts', import.meta.url), 'a paper')
 
 /** Writes it as a PDF. @param now dates the notice; nothing else depends on it */
 export async function writePaper(

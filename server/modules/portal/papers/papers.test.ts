@@ -19,15 +19,15 @@ import { type Operation, placeOf } from '#contract/operation'
 import { getOrganisation } from '#contract/directory/organisations'
 import * as contract from '#contract/portal/papers'
 import { particularFields, particulars, putParticulars } from '#contract/directory/particulars'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
-import { doPortion, type Node, sql } from '#platform'
+import { createTestApp, type TestApp, type Person } from '#test-app'
+import { runJobBatch, type Node, sql } from '#platform'
 import { breakLines } from './lineBreaking.ts'
 import { earlierToday } from '../../../test/gathering.ts'
 import { foundGroup } from '../../../test/group.ts'
 import { readPdf } from '../../../test/pdf.ts'
 import { readZip } from '../../../test/zip.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let branch: Node
 let recorder: Person
 let secretary: Person
@@ -42,17 +42,17 @@ const year = new Date(Date.now() + 8 * 3_600_000).getUTCFullYear()
 const begun = earlierToday()
 
 beforeAll(async () => {
-  home = await openTestHouse()
-  branch = home.node('甲村党支部')
-  memberIds = await home.addMembers(branch, 5)
-  recorder = await home.signIn('RECORDER', branch, { name: '罗记录' })
-  secretary = await home.signIn('BRANCH_SECRETARY', branch, { name: '李书记' })
-  member = await home.signIn('MEMBER', branch, { memberId: memberIds[1] ?? '' })
+  testApp = await createTestApp()
+  branch = testApp.node('甲村党支部')
+  memberIds = await testApp.addMembers(branch, 5)
+  recorder = await testApp.signIn('RECORDER', branch, { name: '罗记录' })
+  secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李书记' })
+  member = await testApp.signIn('MEMBER', branch, { memberId: memberIds[1] ?? '' })
   held = await holdGeneralMeeting()
   planned = await planThemeDay()
 })
 
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 async function planThemeDay(called = '主题党日；护林, 巡山') {
   const params = { organisationId: branch.id, gatheringId: randomUUID() }
@@ -124,7 +124,7 @@ async function holdGeneralMeeting() {
 /** Asks for bytes, with what the answer's headers say. */
 async function bytesOf(person: Person, operation: Operation, params: Record<string, string>, query: Record<string, string> = {}) {
   const path = placeOf(operation).replaceAll(/:([A-Za-z]+)/g, (_all, name: string) => params[name] ?? '')
-  const answer = await home.house.app.inject({ method: 'GET', url: path, query, headers: person.headers })
+  const answer = await testApp.app.http.inject({ method: 'GET', url: path, query, headers: person.headers })
   const disposition = answer.headers['content-disposition'] ?? ''
   return {
     status: answer.statusCode,
@@ -169,7 +169,7 @@ describe('on A4', () => {
 
   test('minutes that were changed in the database after they were confirmed say so instead of their fingerprint', async () => {
     const minutesAre = (change: string) =>
-      home.inside((ctx) => ctx.query(sql`update meetings.gathering set minutes = ${sql.raw(change)} where id = ${held.gatheringId}`))
+      testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set minutes = ${sql.raw(change)} where id = ${held.gatheringId}`))
     await minutesAre(`minutes || '。'`)
     const { text } = readPdf((await paper(recorder, held, 'MINUTES')).content)
     await minutesAre('left(minutes, -1)')
@@ -195,7 +195,7 @@ describe('on A4', () => {
     expect(readPdf((await paper(recorder, held, 'RESOLUTIONS')).content).text).toMatch(/决议（摘录）.*通过冬季巡边排班.*依据：/s)
     const refused = { params: planned, query: { kind: 'MINUTES' as const } }
     expect(await recorder.refusal(contract.getPaper, refused)).toMatchObject({ status: 409, code: 'NOTHING_ON_RECORD' })
-    const neighbour = await home.signIn('BRANCH_SECRETARY', '乙村党支部')
+    const neighbour = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
     expect(await neighbour.refusal(contract.getPaper, { params: held })).toMatchObject({ status: 404 })
   })
 
@@ -239,9 +239,9 @@ describe('as Excel', () => {
 
   // Was: for one table of the year somebody opened 47 branches and took away 94 files.
   test('a committee has the year of all its branches in one table, a row each', async () => {
-    await home.catchUp()
-    const town = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
-    const organisationId = home.node('甲镇党委').id
+    await testApp.catchUp()
+    const town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const organisationId = testApp.node('甲镇党委').id
     const { content } = await bytesOf(town, contract.getDutyLedger, { organisationId }, { reach: 'below' })
     const book = new exceljs.Workbook()
     await book.xlsx.load(content as unknown as exceljs.Buffer)
@@ -268,7 +268,7 @@ test('people stand in the same order on the roll, on paper and in the list of me
 
 describe('as a calendar', () => {
   const token = () => randomBytes(32).toString('base64url')
-  const read = (secret: string) => bytesOf(home.stranger, contract.readFeed, { token: secret })
+  const read = (secret: string) => bytesOf(testApp.stranger, contract.readFeed, { token: secret })
 
   test('of one’s own says when, where and what, and no name; it is made once, listed, and gone when revoked', async () => {
     const [feedId, secret] = [randomUUID(), token()]
@@ -299,7 +299,9 @@ describe('as a calendar', () => {
   test('keeps the hash of its secret and nothing else', async () => {
     const [feedId, secret] = [randomUUID(), token()]
     await member.call(contract.putFeed, { params: { feedId }, body: { token: secret, label: '平板' } })
-    const [row] = await home.inside((ctx) => ctx.query(sql<{ all: string }>`select f::text as all from papers.feed f where id = ${feedId}`))
+    const [row] = await testApp.inside((ctx) =>
+      ctx.query(sql<{ all: string }>`select f::text as all from papers.feed f where id = ${feedId}`),
+    )
     expect(row?.all).toContain('平板')
     expect(row?.all).not.toContain(secret)
     expect(row?.all).not.toContain(Buffer.from(secret).toString('hex'))
@@ -307,13 +309,13 @@ describe('as a calendar', () => {
   })
 
   test('of a branch is read by those who may see its life, and closes when the post ends', async () => {
-    const guest = await home.signIn('RECORDER', branch, { name: '王帮办' })
+    const guest = await testApp.signIn('RECORDER', branch, { name: '王帮办' })
     const [feedId, secret] = [randomUUID(), token()]
     await guest.call(contract.putFeed, { params: { feedId }, body: { token: secret, organisationId: branch.id, label: '办公电脑' } })
     expect(readCalendar((await read(secret)).content.toString()).length).toBeGreaterThan(1)
-    const elsewhere = { token: token(), organisationId: home.node('乙村党支部').id, label: '别处' }
+    const elsewhere = { token: token(), organisationId: testApp.node('乙村党支部').id, label: '别处' }
     expect(await guest.refusal(contract.putFeed, { params: { feedId: randomUUID() }, body: elsewhere })).toMatchObject({ status: 404 })
-    await home.inside((ctx) => ctx.query(sql`update platform.post set until_day = platform.today() - 1 where id = ${guest.postId}`))
+    await testApp.inside((ctx) => ctx.query(sql`update platform.post set until_day = platform.today() - 1 where id = ${guest.postId}`))
     expect(await read(secret)).toMatchObject({ status: 404 })
   })
 
@@ -350,18 +352,18 @@ describe('as a calendar', () => {
 
   // Was: two hundred were read, those below among them, and only then those of others left out.
   test('of a committee has its own however many are planned below it', async () => {
-    const town = home.node('甲镇党委')
+    const town = testApp.node('甲镇党委')
     const own = randomUUID()
     const plan = ({ county, id, path }: Node, count: number, first = randomUUID()) =>
-      home.inside((ctx) =>
+      testApp.inside((ctx) =>
         ctx.query(sql`
           insert into meetings.gathering (county, id, organisation_id, path, title, state, mode, planned_start, content_hash)
           select ${county}, case n when 1 then ${first}::uuid else gen_random_uuid() end, ${id}, ${path}, '座谈', 'PLANNED', 'ONSITE',
             platform.now() + (${count} + n) * interval '1 hour', '' from generate_series(1, ${count}::int) n`),
       )
     await plan(town, 1, own)
-    await plan(home.node('乙村党支部'), 205)
-    const leader = await home.signIn('ORG_DEPARTMENT', town)
+    await plan(testApp.node('乙村党支部'), 205)
+    const leader = await testApp.signIn('ORG_DEPARTMENT', town)
     const secret = token()
     const body = { token: secret, organisationId: town.id, label: '镇上' }
     await leader.call(contract.putFeed, { params: { feedId: randomUUID() }, body })
@@ -398,7 +400,7 @@ describe('a year in one file', () => {
     )
     await secretary.call(putParticulars, { params, body: { ...known, version } })
     const pdf = await bind('PDF')
-    await home.house.startWorker()
+    await testApp.app.startWorker()
     expect(await ready(pdf)).toMatchObject({ state: 'READY' })
     const [cover = ''] = readPdf((await bytesOf(recorder, contract.getYearbookFile, pdf)).content).text.split(/目　*录/)
     for (const name of particulars) expect(cover).toContain(`${particulars.words[name].zh}：${known[name]}`)
@@ -407,7 +409,7 @@ describe('a year in one file', () => {
   test('is bound by a job, with contents and page numbers, and as a zip whose every checksum holds', async () => {
     const [pdf, zip, dropped] = [await bind('PDF'), await bind('ZIP'), await bind('PDF')]
     await recorder.call(contract.dropYearbook, { params: dropped })
-    await home.house.startWorker()
+    await testApp.app.startWorker()
     expect(await ready(pdf)).toMatchObject({ state: 'READY', done: 1, total: 1, failure: null })
     const book = await bytesOf(recorder, contract.getYearbookFile, pdf)
     expect(book).toMatchObject({ mediaType: 'application/pdf', name: `甲村党支部_${year}年度组织生活档案.pdf` })
@@ -443,16 +445,16 @@ describe('a year in one file', () => {
 
     expect((await ready(dropped))?.state).toBeUndefined()
     expect((await bytesOf(secretary, contract.getYearbookFile, zip)).status).toBe(200)
-    const neighbour = await home.signIn('RECORDER', '乙村党支部')
+    const neighbour = await testApp.signIn('RECORDER', '乙村党支部')
     expect(await neighbour.refusal(contract.getYearbookFile, { params: zip })).toMatchObject({ status: 404 })
-    const under = { organisationId: home.node('乙村党支部').id, yearbookId: zip.yearbookId }
+    const under = { organisationId: testApp.node('乙村党支部').id, yearbookId: zip.yearbookId }
     expect(await neighbour.refusal(contract.getYearbookFile, { params: under })).toMatchObject({ status: 404 })
   })
 
   // Was: taken on, and then refused by the job.
   test('of a committee is bound for its clerk', async () => {
-    const clerk = await home.signIn('COMMITTEE_ADMIN', '甲镇党委')
-    const params = { organisationId: home.node('甲镇党委').id, yearbookId: randomUUID() }
+    const clerk = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
+    const params = { organisationId: testApp.node('甲镇党委').id, yearbookId: randomUUID() }
     await clerk.call(contract.putYearbook, { params, body: { year, form: 'PDF' } })
     const stateOf = async () => {
       const { items } = await clerk.call(contract.listYearbooks, { params })
@@ -471,7 +473,7 @@ describe('a year in one file', () => {
   // Was: half of 𠮷 at the end of a name, and the zip stood at “working” for ever.
   test('names its files with whole characters, and no longer than a file system takes', async () => {
     const long = `${'巡'.repeat(45)}${'𠮷👨‍👩‍👧'.repeat(12)}`
-    await home.inside((ctx) => ctx.query(sql`update meetings.gathering set title = ${long} where id = ${held.gatheringId}`))
+    await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set title = ${long} where id = ${held.gatheringId}`))
     const { params, bound } = await zipOf()
     expect(bound).toMatchObject({ state: 'READY' })
     const names = [...readZip((await bytesOf(recorder, contract.getYearbookFile, params)).content).keys()].flatMap((path) =>
@@ -483,7 +485,7 @@ describe('a year in one file', () => {
 
   test('that cannot be made says so on the page, and the house goes on', async () => {
     const { files } = await recorder.call(meetings.getGathering, { params: held })
-    const { path } = await home.inside((ctx) => home.house.services.files.openHeld(ctx, files[0]?.fileId ?? ''))
+    const { path } = await testApp.inside((ctx) => testApp.app.services.files.openHeld(ctx, files[0]?.fileId ?? ''))
     await rename(path, `${path}.away`)
     const { bound } = await zipOf()
     await rename(`${path}.away`, path)
@@ -491,16 +493,16 @@ describe('a year in one file', () => {
   })
 
   test('is not bound with a post that has ended, and says so', async () => {
-    const guest = await home.signIn('RECORDER', branch)
+    const guest = await testApp.signIn('RECORDER', branch)
     const params = { organisationId: branch.id, yearbookId: randomUUID() }
-    await home.inside(async (ctx) => {
+    await testApp.inside(async (ctx) => {
       await ctx.query(sql`
         insert into papers.yearbook (county, id, organisation_id, account_id, post_id, year, form, origin)
         values (${branch.county}, ${params.yearbookId}, ${branch.id}, ${guest.accountId}, ${randomUUID()}, ${year}, 'PDF', 'http://localhost')`)
     })
-    const job = home.house.jobs.find(({ name }) => name === 'papers.bindYearbook')
+    const job = testApp.app.jobs.find(({ name }) => name === 'papers.bindYearbook')
     if (job === undefined) throw new Error('no such job')
-    await doPortion(home.house.jobsPool, job, { county: branch.county, yearbookId: params.yearbookId })
+    await runJobBatch(testApp.app.jobsPool, job, { county: branch.county, yearbookId: params.yearbookId })
     const { items } = await guest.call(contract.listYearbooks, { params: { organisationId: branch.id } })
     const failed = items.find(({ id }) => id === params.yearbookId)
     expect(failed).toMatchObject({ state: 'FAILED', bytes: null })
@@ -525,7 +527,7 @@ function readCalendar(text: string): Record<string, string>[] {
 
 test('two of one name are told apart on the roll and on paper; fellow members read no year of birth', async () => {
   const [one, other] = memberIds.slice(3)
-  await home.inside((ctx) =>
+  await testApp.inside((ctx) =>
     ctx.query(sql`
       update members.member set name = '王伟', born_on = case id when ${one}::uuid then '1970-01-01'::date else '1988-01-01' end
       where id = any(${[one, other]}::uuid[])`),
@@ -539,13 +541,13 @@ test('two of one name are told apart on the roll and on paper; fellow members re
   expect(readPdf((await bytesOf(recorder, contract.getPaper, params, { kind: 'SIGN_IN_SHEET' })).content).text).toContain(
     '王伟（1988年生）',
   )
-  await foundGroup(home, home.node('甲村党支部'), '甲村第一党小组', [one ?? ''])
+  await foundGroup(testApp, testApp.node('甲村党支部'), '甲村第一党小组', [one ?? ''])
   expect((await seen(member)).get(one ?? '')).toBe('甲村第一党小组')
 })
 
 // Was: 𠮷 and 𬎆 printed as boxes.
 test('paper has every character of a name', async () => {
-  await home.inside((ctx) => ctx.query(sql`update members.member set name = '李𬎆𬀪' where id = ${memberIds[0]}`))
+  await testApp.inside((ctx) => ctx.query(sql`update members.member set name = '李𬎆𬀪' where id = ${memberIds[0]}`))
   const params = await planThemeDay('𠮷野村的主题党日')
   const { text } = readPdf((await bytesOf(recorder, contract.getPaper, params, { kind: 'SIGN_IN_SHEET' })).content)
   expect(text).toContain('𠮷野村的主题党日')
@@ -556,14 +558,14 @@ test('paper has every character of a name', async () => {
 // Was: minutes of fifty thousand characters held the one thread for seven seconds, as often as any member of the branch asked.
 test('a long record is written while everybody else is answered', async () => {
   const long = Array.from({ length: 50_000 }, (_, n) => String.fromCodePoint(0x4e00 + (n % 6000))).join('')
-  await home.inside((ctx) => ctx.query(sql`update meetings.gathering set minutes = ${long} where id = ${held.gatheringId}`))
+  await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set minutes = ${long} where id = ${held.gatheringId}`))
   let isWritten = false
   const paper = member.ask(contract.getPaper, { params: held, query: { kind: 'MINUTES' } }).finally(() => {
     isWritten = true
   })
   let answered = 0
   while (!isWritten) {
-    await home.house.app.inject('/health')
+    await testApp.app.http.inject('/health')
     answered += 1
     await pause(5)
   }

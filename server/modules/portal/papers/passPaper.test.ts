@@ -3,25 +3,25 @@ import { randomUUID } from 'node:crypto'
 import exceljs from 'exceljs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getFloatingList, getLetter, printPass } from '#contract/portal/papers'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { verify } from '#pass'
 import { sql } from '#platform'
 import { bound, issued, openStory, registered, shown, type Story, trustOf } from '../../../test/floating.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let story: Story
 let registrationId: string
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  story = await openStory(place)
+  testApp = await createTestApp()
+  story = await openStory(testApp)
   registrationId = await registered(story, story.memberId)
-  await issued(place, story, registrationId)
+  await issued(testApp, story, registrationId)
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const copyText = (id: string) =>
-  place.inside((ctx) => ctx.get(sql<{ text: string }>`select text from floating.copy where id = ${id}`)).then(({ text }) => text)
+  testApp.inside((ctx) => ctx.get(sql<{ text: string }>`select text from floating.copy where id = ${id}`)).then(({ text }) => text)
 
 test('a printed pass is good beside the one on the phone, and the same id prints the same copy', async () => {
   const phone = await bound(story.member)
@@ -32,7 +32,7 @@ test('a printed pass is good beside the one on the phone, and the same id prints
   expect((first.body as Buffer).subarray(0, 5).toString()).toBe('%PDF-')
   expect(again.status).toBe(200)
   const text = await copyText(copyId)
-  const trust = await trustOf(place)
+  const trust = await trustOf(testApp)
   expect((await verify(text, trust, new Date())).outcome).toBe('VALID_PAPER')
   expect((await verify(await shown(phone), trust, new Date())).outcome).toBe('VALID')
 })

@@ -5,8 +5,8 @@ import { maskName, qrLevel } from '#pass'
 import type { Node } from '#platform'
 import { citationOf, daysFrom } from '#rules'
 import { fonts } from './fonts.ts'
-import { body, centred, note, Sheet, small } from './pdfDocument.ts'
-import { dayInWords } from './format.ts'
+import { body, centred, note, PdfDocument, small } from './pdfDocument.ts'
+import { formatDay } from './format.ts'
 
 type Printed = Awaited<ReturnType<typeof printCopy>>
 
@@ -21,7 +21,7 @@ export async function writePass(
   now: Date,
   today: string,
 ) {
-  const sheet = new Sheet(await fonts(), { title: '流动党员活动证', foot: `${home}　流动党员活动证`, at: now })
+  const sheet = new PdfDocument(await fonts(), { title: '流动党员活动证', foot: `${home}　流动党员活动证`, at: now })
   sheet.title('流动党员活动证')
   sheet.table(
     [110, 338],
@@ -29,7 +29,7 @@ export async function writePass(
       [centred('姓名', true), { text: registration.name }],
       [centred('所在党支部', true), { text: home }],
       [centred('发证党组织', true), { text: issuer }],
-      [centred('有效期', true), { text: `至${dayInWords(pass.validUntil)}` }],
+      [centred('有效期', true), { text: `至${formatDay(pass.validUntil)}` }],
       [centred('外出地点', true), { text: [registration.place, registration.unit].filter((part) => part !== '').join('，') }],
     ],
   )
@@ -43,7 +43,7 @@ export async function writePass(
   sheet.gap(8)
   sheet.paragraph(`核验办法：任何一部手机打开 ${origin}/verify，扫上面的码，没有网络也能核验。依据：${citationOf('FLOW-PASS')}`, note, 0)
   sheet.gap(14)
-  sheet.right(`${issuer}　${dayInWords(today)}`, small)
+  sheet.right(`${issuer}　${formatDay(today)}`, small)
   return sheet.finish(1)
 }
 
@@ -70,18 +70,18 @@ export async function writeLetter(
   const day = written?.on ?? today
   const days = until !== null && until >= day ? String(daysFrom(day, until)) : '　　'
   const title = '党员证明信'
-  const sheet = new Sheet(await fonts(), { title, foot: `${home.name}　${title}`, at: now })
+  const sheet = new PdfDocument(await fonts(), { title, foot: `${home.name}　${title}`, at: now })
   sheet.title(title)
   sheet.right(written?.number ?? '第　　　号', small)
   sheet.gap(10)
   sheet.paragraph('　　　　　　　　党组织：', undefined, 0)
   sheet.paragraph(
-    `${name}同志是中国共产党党员，组织关系在${home.name}。自${dayInWords(from)}起外出${unsaid.includes(reason) ? '' : floatReasons.words[reason].zh}${place === '' ? '' : `，地点是${place}`}${until === null ? '' : `，预计${dayInWords(until)}返回`}，请准予参加组织生活。`,
+    `${name}同志是中国共产党党员，组织关系在${home.name}。自${formatDay(from)}起外出${unsaid.includes(reason) ? '' : floatReasons.words[reason].zh}${place === '' ? '' : `，地点是${place}`}${until === null ? '' : `，预计${formatDay(until)}返回`}，请准予参加组织生活。`,
   )
   sheet.paragraph(`本信有效期${days}天。`)
   sheet.gap(body.lead)
   sheet.right(home.name)
-  sheet.right(`（盖章）${dayInWords(day)}`)
+  sheet.right(`（盖章）${formatDay(day)}`)
   sheet.gap(20)
   if (typeof written?.code === 'string') {
     sheet.code(written.code, 'M', letterSide)

@@ -5,7 +5,7 @@
 // oxlint-disable-next-line import/no-named-as-default -- its types know only the default
 import PDFDocument from 'pdfkit'
 import { create } from 'qrcode'
-import { outsideTransactions } from '#platform'
+import { assertNoTransaction } from '#platform'
 import type { Fonts } from './fonts.ts'
 import { naturalWidth, paragraphsOf, type Run, shorten, widthOf } from './lineBreaking.ts'
 import { ink, Pen } from './drawing.ts'
@@ -48,7 +48,7 @@ export interface SheetOptions {
   at: Date
 }
 
-export class Sheet {
+export class PdfDocument {
   readonly #doc: PDFKit.PDFDocument
   readonly #chunks: Buffer[] = []
   readonly #ended: Promise<void>
@@ -326,7 +326,7 @@ export class Sheet {
 
   /** Numbers the pages and gives the file. @param unnumbered pages at the beginning that bear none */
   async finish(unnumbered = 0): Promise<Buffer> {
-    outsideTransactions('a paper')
+    assertNoTransaction('a paper')
     for (let i = unnumbered; i < this.pages; i += 1) {
       this.#doc.switchToPage(i)
       this.#number(i + 1 - unnumbered, i)

@@ -5,13 +5,13 @@ import { writeMinutes } from './minutes.ts'
 import { writeNotice } from './notice.ts'
 import type { Wanted, Written } from './paper.ts'
 import { writeResolutions } from './resolutions.ts'
-import { Sheet } from './pdfDocument.ts'
+import { PdfDocument } from './pdfDocument.ts'
 import { writeSignInSheet } from './signInSheet.ts'
-import { dayInWords, dayOfMoment } from './format.ts'
+import { formatDay, dayOfMoment } from './format.ts'
 
 async function write({ gathering, kind, reader, now, options }: Wanted): Promise<Buffer> {
-  const sheet = new Sheet(await fonts(), options)
-  if (kind === 'NOTICE') writeNotice(sheet, gathering, reader, dayInWords(dayOfMoment(now.toISOString())))
+  const sheet = new PdfDocument(await fonts(), options)
+  if (kind === 'NOTICE') writeNotice(sheet, gathering, reader, formatDay(dayOfMoment(now.toISOString())))
   else if (kind === 'SIGN_IN_SHEET') writeSignInSheet(sheet, gathering, reader)
   else if (kind === 'MINUTES') writeMinutes(sheet, gathering, reader)
   else writeResolutions(sheet, gathering, reader)

@@ -1,11 +1,11 @@
 /** 决议摘录: what was decided, for whoever has to carry it out, without what was said. */
 import { inChinese } from '#rules'
 import { proof, type Reader } from './verification.ts'
-import { note, type Sheet } from './pdfDocument.ts'
+import { note, type PdfDocument } from './pdfDocument.ts'
 import { voteInWords } from './votes.ts'
 import { dateOf, type Gathering, kindsOf, tight } from './format.ts'
 
-export function writeResolutions(sheet: Sheet, gathering: Gathering, reader: Reader): void {
+export function writeResolutions(sheet: PdfDocument, gathering: Gathering, reader: Reader): void {
   const { organisationName, resolutions, actualStart, plannedStart, place, hostName, verdicts } = gathering
   sheet.title(organisationName, `${kindsOf(gathering)}决议（摘录）`)
   // What no rule asks of is not said to be met.

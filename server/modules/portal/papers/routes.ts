@@ -12,9 +12,9 @@ import {
   DomainError,
   done,
   handle,
-  type Handled,
+  type RouteHandler,
   isWithinDay,
-  mustAgree,
+  requireApproval,
   type Node,
   type Services,
 } from '#platform'
@@ -53,7 +53,7 @@ interface Export {
 /** @throws DomainError AGREEMENT_NEEDED */
 export async function agreedIfLarge(ctx: Context, services: Services, { operation, node, name, rows, query }: Export): Promise<void> {
   if (isWithinDay(ctx, 'export', [operation.id, node.id, query], rows, mostAlone)) return
-  await mustAgree(ctx, services, {
+  await requireApproval(ctx, services, {
     operation,
     needs: 'agree:export',
     node,
@@ -99,7 +99,7 @@ async function readLetter(ctx: Context, registration: Awaited<ReturnType<typeof 
   })
 }
 
-export function routes(services: Services): Handled[] {
+export function routes(services: Services): RouteHandler[] {
   return [
     handlePaper(contract.getPaper, async (ctx, { node, params, query, origin, caller: { post } }) => {
       const gathering = await gatheringAt(ctx, node, params.gatheringId)

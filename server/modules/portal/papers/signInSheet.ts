@@ -1,7 +1,7 @@
 /** 签到表: names to sign beside. What is already known (leave, signed in on the phone) stands in it, so that nobody is asked twice. */
 import { capacities, leaveReasons } from '#contract/party-life/meetings'
 import { pointer, type Reader } from './verification.ts'
-import { centred, type Sheet } from './pdfDocument.ts'
+import { centred, type PdfDocument } from './pdfDocument.ts'
 import { type Gathering, kindsOf, nameIn, spanOf } from './format.ts'
 
 const rowHeight = 30
@@ -25,7 +25,7 @@ function known(row: Gathering['roster'][number], reader: Reader): string {
   }
 }
 
-export function writeSignInSheet(sheet: Sheet, gathering: Gathering, reader: Reader): void {
+export function writeSignInSheet(sheet: PdfDocument, gathering: Gathering, reader: Reader): void {
   const { roster, plannedStart, actualStart, actualEnd, plannedEnd } = gathering
   sheet.title(gathering.organisationName, `${kindsOf(gathering)}签到表`)
   sheet.table(

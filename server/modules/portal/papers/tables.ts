@@ -1,7 +1,7 @@
 import { yearbookForms, yearbookStates } from '#contract/portal/papers'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   {
     table: 'papers.yearbook',
     placement: 'distributed',

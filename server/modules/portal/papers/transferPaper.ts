@@ -2,8 +2,8 @@
 import { type Answers, isChosen, isMember, isPerson } from '#procedures'
 import { type Case, type Entry, finished, formOf, type Guide, latest } from './caseFormat.ts'
 import { fonts } from './fonts.ts'
-import { note, Sheet, small } from './pdfDocument.ts'
-import { dayInWords } from './format.ts'
+import { note, PdfDocument, small } from './pdfDocument.ts'
+import { formatDay } from './format.ts'
 
 const text = { size: 12, lead: 20 } as const
 const sealRoom = 20
@@ -19,16 +19,16 @@ const said = (answers: Answers, key: string): string => {
 function voidance(whole: Case, entry: Entry): string {
   const later = whole.entries.slice(whole.entries.indexOf(entry) + 1)
   const next = later.find(({ step }) => step === 'issue')
-  if (next !== undefined) return `本介绍信已作废，${dayInWords(next.on)}重开为第${said(next.answers, 'letterNo')}号。`
+  if (next !== undefined) return `本介绍信已作废，${formatDay(next.on)}重开为第${said(next.answers, 'letterNo')}号。`
   if (whole.end === 'done') return '本介绍信已经用过，仅供存档。'
   return later.some(({ step }) => ['expire', 'refuse', 'cancel', 'lapse'].includes(step)) ? '本介绍信已失效，不能凭此转接。' : ''
 }
 
-function writeLetter(sheet: Sheet, whole: Case, entry: Entry, guide: Guide): void {
+function writeLetter(sheet: PdfDocument, whole: Case, entry: Entry, guide: Guide): void {
   const answers = latest(guide, whole, entry)
   const of = (key: string) => said(answers, key)
   const chosen = (key: string) => formOf(guide, 'letter')[key]?.options?.[of(key)]?.zh ?? ''
-  const [name, to, day, ended] = [of('member'), of('committee') || of('addressee'), dayInWords(entry.on), voidance(whole, entry)]
+  const [name, to, day, ended] = [of('member'), of('committee') || of('addressee'), formatDay(entry.on), voidance(whole, entry)]
   const part = (title: string, place: string) => {
     sheet.centred(title, small, true)
     sheet.right(`${place}　第${of('letterNo')}号`, note, 0)
@@ -51,12 +51,12 @@ function writeLetter(sheet: Sheet, whole: Case, entry: Entry, guide: Guide): voi
     chosen('ethnicity'),
     `系中共${chosen('stage')}`,
   ]
-  const paid = dayInWords(of('duesUntil')).replace(/\d+日$/, '')
+  const paid = formatDay(of('duesUntil')).replace(/\d+日$/, '')
   sheet.paragraph(
     `${who.filter(Boolean).join('，')}，身份证号前六位${of('identity').slice(0, 6)}、末位${of('identity').slice(-1)}（请核对本人身份证），由${of('fromBranch')}去你处，请转接组织关系。该同志党费已交至${paid}。本年度民主评议${chosen('review')}${chosen('grade') && `；${of('gradeYear')}年度评为${chosen('grade')}`}。`,
     text,
   )
-  sheet.paragraph(`有效期${of('days')}天，至${dayInWords(of('validUntil'))}。`, text)
+  sheet.paragraph(`有效期${of('days')}天，至${formatDay(of('validUntil'))}。`, text)
   sheet.gap(sealRoom)
   sheet.right(`${of('issuer')}（盖章）`, text)
   sheet.right(day, text)
@@ -73,7 +73,7 @@ function writeLetter(sheet: Sheet, whole: Case, entry: Entry, guide: Guide): voi
   sheet.paragraph(`注：${how}`, note, 0)
 }
 
-function writeReceipt(sheet: Sheet, whole: Case, entry: Entry, guide: Guide): void {
+function writeReceipt(sheet: PdfDocument, whole: Case, entry: Entry, guide: Guide): void {
   const answers = latest(guide, whole, entry)
   const of = (key: string) => said(answers, key)
   sheet.title('党员组织关系介绍信回执')
@@ -81,11 +81,11 @@ function writeReceipt(sheet: Sheet, whole: Case, entry: Entry, guide: Guide): vo
   sheet.gap(8)
   sheet.paragraph(`${of('issuer')}：`, undefined, 0)
   sheet.paragraph(
-    `${of('member') || of('person')}同志的党员组织关系已转达我处，本人于${dayInWords(entry.on)}到${of('newBranch')}报到，特此回复。`,
+    `${of('member') || of('person')}同志的党员组织关系已转达我处，本人于${formatDay(entry.on)}到${of('newBranch')}报到，特此回复。`,
   )
-  sheet.closing(of('committee') || whole.office, `（盖章）${dayInWords(entry.on)}`)
+  sheet.closing(of('committee') || whole.office, `（盖章）${formatDay(entry.on)}`)
   sheet.paragraph(`经办人：${entry.by.zh}`, small, 0)
-  if (of('receiptBy') !== '') sheet.paragraph(`请在${dayInWords(of('receiptBy'))}前直接寄回或传真给转出党委。`, note, 0)
+  if (of('receiptBy') !== '') sheet.paragraph(`请在${formatDay(of('receiptBy'))}前直接寄回或传真给转出党委。`, note, 0)
 }
 
 /** @returns what writes the paper of this entry; undefined for any other than a letter or a receipt */
@@ -95,7 +95,7 @@ export function transferPaper(whole: Case, entryId: string, guide: Guide, now: D
     return undefined
   const title = entry.paper?.zh ?? ''
   return async () => {
-    const sheet = new Sheet(await fonts(), { title, foot: `${whole.words.zh}　${whole.number}`, at: now })
+    const sheet = new PdfDocument(await fonts(), { title, foot: `${whole.words.zh}　${whole.number}`, at: now })
     const write = entry.step === 'issue' ? writeLetter : writeReceipt
     write(sheet, whole, entry, guide)
     return { title, content: await finished(sheet) }

@@ -1,5 +1,5 @@
 /** What ties a paper to its record: where the record opens, its fingerprint, and how far it can be relied on. */
-import type { Sheet } from './pdfDocument.ts'
+import type { PdfDocument } from './pdfDocument.ts'
 import { type Gathering, isSettled } from './format.ts'
 
 /** Who reads: the address people use, and whether reasons of leave may be told (only to those who keep the record). */
@@ -17,7 +17,7 @@ export const grouped = (digest: string): string => (digest.match(/.{8}/g) ?? [di
 const scan = '扫码打开平台上的原记录，核对指纹、更正和附件；内容以原记录为准。'
 
 /** For what is on record. */
-export function proof(sheet: Sheet, gathering: Gathering, reader: Reader): void {
+export function proof(sheet: PdfDocument, gathering: Gathering, reader: Reader): void {
   const { digest } = gathering
   const lines =
     digest === null
@@ -33,7 +33,7 @@ export function proof(sheet: Sheet, gathering: Gathering, reader: Reader): void 
 }
 
 /** For what is printed before anything is on record. */
-export function pointer(sheet: Sheet, gathering: Gathering, reader: Reader): void {
+export function pointer(sheet: PdfDocument, gathering: Gathering, reader: Reader): void {
   sheet.proof(addressOf(gathering, reader), ['扫码在手机上打开，可看最新的时间、地点和议程；有变动以平台通知为准。'])
 }
 

@@ -5,7 +5,7 @@ import { listFloating } from '#modules/party-life/floating'
 import { getGathering, reachOf, listOwnGatherings } from '#modules/party-life/meetings'
 import { listDuties as readDuties, sumYear, type YearBelow } from '#modules/party-life/duties'
 import { getOrganisation, namesOf, superiorsOf, trailBetween } from '#modules/directory/organisations'
-import { cannot, type Context, type Node } from '#platform'
+import { domainError, type Context, type Node } from '#platform'
 import { addDays } from '#rules'
 import { dayOf, type Gathering } from './format.ts'
 
@@ -21,7 +21,7 @@ export interface Held {
 }
 
 const tooMany = (most: number) =>
-  cannot(
+  domainError(
     'TOO_MANY_RECORDS',
     `超过 ${most} 条记录，无法编成一份。请选择一个下级党组织。`,
     `More than ${most} records; choose an organisation below.`,

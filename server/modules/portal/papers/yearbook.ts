@@ -7,8 +7,8 @@ import { inChinese } from '#rules'
 import type { Fonts } from './fonts.ts'
 import { writeMinutes } from './minutes.ts'
 import type { Reader } from './verification.ts'
-import { centred, note, Sheet, small } from './pdfDocument.ts'
-import { dayInWords, type Gathering, isSettled, tight } from './format.ts'
+import { centred, note, PdfDocument, small } from './pdfDocument.ts'
+import { formatDay, type Gathering, isSettled, tight } from './format.ts'
 import type { Duty, Held } from './year.ts'
 
 /** Lines of the contents on a page. */
@@ -36,7 +36,7 @@ function periodInWords(period: string): string {
 type Bound = Pick<Awaited<ReturnType<typeof getOrganisation>>, 'shortName' | 'particulars'>
 
 export class Yearbook {
-  readonly #sheet: Sheet
+  readonly #sheet: PdfDocument
   readonly #name: string
   readonly #year: number
   readonly #reader: Reader
@@ -48,7 +48,7 @@ export class Yearbook {
     this.#name = name
     this.#year = year
     this.#reader = reader
-    this.#sheet = new Sheet(fonts, {
+    this.#sheet = new PdfDocument(fonts, {
       title: `${name}${year}年度组织生活档案`,
       foot: `${name}　${year}年度组织生活档案`,
       at: new Date(`${year}-12-31T16:00:00Z`),
@@ -104,7 +104,7 @@ export class Yearbook {
   }
 
   record(gathering: Gathering, day: string): void {
-    this.#begin(gathering.title, `record-${gathering.id}`, dayInWords(day).slice(5))
+    this.#begin(gathering.title, `record-${gathering.id}`, formatDay(day).slice(5))
     writeMinutes(this.#sheet, gathering, this.#reader)
   }
 

@@ -8,7 +8,7 @@ import { type Conflict, documents, nameOfField } from '#contract/portal/sync'
 import { operations } from '#contract'
 import { aboutGatherings } from '#modules/party-life/meetings'
 import { findNode } from '#modules/directory/organisations'
-import { type Caller, cannot, type Context, DomainError, holdersOf, type Node, type Services, sql, tell } from '#platform'
+import { type Caller, domainError, type Context, DomainError, holdersOf, type Node, type Services, sql, notifyAll } from '#platform'
 import type { Arriving } from './incomingCommand.ts'
 
 type Shown = z.output<typeof Conflict>
@@ -50,7 +50,7 @@ async function tellKeepers(ctx: Context, node: Node, conflict: { id: string; gat
   const title = (await aboutGatherings(ctx, [{ county: node.county, gatheringId }])).get(gatheringId)?.title ?? ''
   const name = nameOfField(field)
   const told = await holdersOf(ctx, node.id, recordKeepers)
-  await tell(ctx, told, {
+  await notifyAll(ctx, told, {
     kind: 'sync.conflict',
     title: { zh: `请核对：${title}`, en: `Please decide: ${title}` },
     body: { zh: `${byName}离线时写的“${name.zh}”与已记录的不同。`, en: `${byName} wrote another ${name.en} without a network.` },
@@ -98,7 +98,7 @@ export async function settleConflict(
     where county = ${county} and id = ${conflictId} and organisation_id = ${nodeId} for update`)
   if (row.kept === keep) return
   if (row.kept !== null) {
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '这一处已由别人决定过了。如要再改，请直接修改会议记录。',
       'Somebody has decided this already. To change it again, edit the record itself.',

@@ -11,24 +11,24 @@ import * as recording from '#contract/party-life/record'
 import * as attendance from '#contract/party-life/attendance'
 import type { BodyIn } from '#contract/operation'
 import { documents, listConflicts, putAct } from '#contract/portal/sync'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { beginThemeDay } from '../../../test/gathering.ts'
 
 const histories = 100
 const seed = fc.readConfigureGlobal().seed ?? Math.trunc(Math.random() * 0x7fffffff)
 
-let home: OpenTestHouse
+let testApp: TestApp
 let people: Person[]
 
 beforeAll(async () => {
-  home = await openTestHouse()
-  await home.addMembers('甲村党支部', 3)
+  testApp = await createTestApp()
+  await testApp.addMembers('甲村党支部', 3)
   people = []
-  for (const role of ['RECORDER', 'BRANCH_SECRETARY', 'RECORDER'] as const) people.push(await home.signIn(role, '甲村党支部'))
+  for (const role of ['RECORDER', 'BRANCH_SECRETARY', 'RECORDER'] as const) people.push(await testApp.signIn(role, '甲村党支部'))
 })
 
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 type Whole = Awaited<ReturnType<typeof look>>
 type Sent = BodyIn<typeof putAct>
@@ -63,7 +63,7 @@ type Step = typeof step extends fc.Arbitrary<infer S> ? S : never
 async function live(steps: readonly Step[]): Promise<void> {
   const [first] = people
   if (first === undefined) throw new Error('nobody is here')
-  const { params, at } = await beginThemeDay(first, home.node('甲村党支部'))
+  const { params, at } = await beginThemeDay(first, testApp.node('甲村党支部'))
   const begun = await look(first, params)
   const seen: Whole[] = people.map(() => begun)
   const written: { person: Person; id: string; body: Sent; value?: string }[] = []
@@ -116,7 +116,7 @@ async function live(steps: readonly Step[]): Promise<void> {
   }
   const values = written.flatMap(({ value }) => value ?? [])
   if (values.length > 0) expect(values.some((value) => said(whole, value))).toBe(true)
-  const { n } = await home.inside((ctx) =>
+  const { n } = await testApp.inside((ctx) =>
     ctx.get(sql<{ n: number }>`select count(*)::int as n from sync.act where id = any(${written.map(({ id }) => id)}::uuid[])`),
   )
   expect(n).toBe(written.length)

@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { Operation } from '#contract/operation'
 import type { Act, outcomes } from '#contract/portal/sync'
-import type { Caller, Sentence } from '#platform'
+import type { Caller, LocalizedText } from '#platform'
 
 export type ActInput = z.output<typeof Act>
 
@@ -16,7 +16,7 @@ export interface Arriving {
 
 export interface Done {
   outcome: (typeof outcomes)[number]
-  said: Sentence | null
-  problem: { code: string; status: number; title: Sentence; fields: { path: string; message: string }[] } | null
+  said: LocalizedText | null
+  problem: { code: string; status: number; title: LocalizedText; fields: { path: string; message: string }[] } | null
   answer: unknown
 }

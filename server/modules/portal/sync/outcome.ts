@@ -6,7 +6,7 @@ import { getGathering, type Gathering } from '#contract/party-life/meetings'
 import { type Fields, type Mark, merge, mergeMarks, type Seen } from '#contract/portal/merge'
 import { documents, nameOfField } from '#contract/portal/sync'
 import { wordsOfOthersSince } from '#modules/party-life/meetings'
-import { type Context, DomainError, type Sentence, type Services } from '#platform'
+import { type Context, DomainError, type LocalizedText, type Services } from '#platform'
 import type { Arriving, Done } from './incomingCommand.ts'
 import { leaveToRecorder } from './conflicts.ts'
 
@@ -93,12 +93,12 @@ const named = (fields: readonly string[]) => ({
   en: fields.map((field) => nameOfField(field).en).join(', '),
 })
 
-const together = (fields: readonly string[]): Sentence => ({
+const together = (fields: readonly string[]): LocalizedText => ({
   zh: `别人同时改了${named(fields).zh}，和您改的地方不同，已合到一起。`,
   en: `Meanwhile somebody changed other parts (${named(fields).en}); both hold.`,
 })
 
-const leftOpen = (fields: readonly string[]): Sentence => ({
+const leftOpen = (fields: readonly string[]): LocalizedText => ({
   zh: `${named(fields).zh}两边都改过。已记录的先不动，您写的也留着，由记录人决定用哪一个。`,
   en: `Both of you changed ${named(fields).en}. What is on record stays for now, yours is kept, and the recorder decides.`,
 })

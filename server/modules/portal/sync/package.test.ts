@@ -15,11 +15,11 @@ import { putAttendance } from '#contract/party-life/attendance'
 import { getGathering } from '#contract/party-life/meetings'
 import { getPackageKeys, packageType, putDeviceKey, putPackage, receiptType } from '#contract/portal/packages'
 import { putAct } from '#contract/portal/sync'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { beginThemeDay } from '../../../test/gathering.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let recorder: Person
 /** From another branch; may neither see nor do anything in the recorder's. */
 let carrier: Person
@@ -41,18 +41,18 @@ async function registered(person: Person): Promise<Phone> {
 }
 
 beforeAll(async () => {
-  home = await openTestHouse()
-  await home.addMembers('甲村党支部', 4)
-  const [memberId = ''] = await home.addMembers('丙村党支部', 1)
-  carrier = await home.signIn('MEMBER', '丙村党支部', { name: '盘文亮', memberId })
+  testApp = await createTestApp()
+  await testApp.addMembers('甲村党支部', 4)
+  const [memberId = ''] = await testApp.addMembers('丙村党支部', 1)
+  carrier = await testApp.signIn('MEMBER', '丙村党支部', { name: '盘文亮', memberId })
 })
 
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 beforeEach(async () => {
-  recorder = await home.signIn('RECORDER', '甲村党支部', { name: '罗记录' })
+  recorder = await testApp.signIn('RECORDER', '甲村党支部', { name: '罗记录' })
   phone = await registered(recorder)
-  const begun = await beginThemeDay(recorder, home.node('甲村党支部'))
+  const begun = await beginThemeDay(recorder, testApp.node('甲村党支部'))
   params = begun.params
   roster = begun.gathering.roster.map(({ memberId }) => memberId)
 })
@@ -96,7 +96,7 @@ const brought = (packageId: string, text: string) => ({ params: { packageId }, b
 const stateOf = async (memberId = '') =>
   (await recorder.call(getGathering, { params })).roster.find((row) => row.memberId === memberId)?.state
 const receipts = () =>
-  home.inside(
+  testApp.inside(
     async (ctx) => (await ctx.get(sql<{ n: number }>`select count(*)::int as n from sync.act where account_id = ${recorder.accountId}`)).n,
   )
 
@@ -118,7 +118,7 @@ describe('a package', () => {
       receivedAt: delivered.receivedAt,
       actIds: acts.map(({ id }) => id),
     })
-    const [event] = await home.inside((ctx) =>
+    const [event] = await testApp.inside((ctx) =>
       ctx.query(sql<{ accountId: string }>`
         select account_id as "accountId" from platform.event where type = 'sync.package.delivered' and subject_id = ${content.packageId}`),
     )
@@ -135,7 +135,7 @@ describe('a package', () => {
     const all = await Promise.all(Array.from({ length: 5 }, () => carrier.call(putPackage, brought(content.packageId, text))))
     expect(all.filter(({ repeated }) => !repeated)).toHaveLength(1)
     expect(new Set(all.map(({ receivedAt }) => receivedAt)).size).toBe(1)
-    const other = await home.signIn('BRANCH_SECRETARY', '乙村党支部')
+    const other = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
     const again = await other.call(putPackage, brought(content.packageId, await sealed(content)))
     expect(again).toMatchObject({ repeated: true, acts: 1, receivedAt: all[0]?.receivedAt })
     expect(await receipts()).toBe(1)
@@ -159,7 +159,7 @@ describe('a package', () => {
   })
 
   test('has no more rights than its author', async () => {
-    const foreign = { params: { ...params, organisationId: home.node('丙村党支部').id } }
+    const foreign = { params: { ...params, organisationId: testApp.node('丙村党支部').id } }
     const content = contentOf([present(roster[0], foreign), present(roster[0], { postId: carrier.postId })])
     await carrier.call(putPackage, brought(content.packageId, await sealed(content)))
     expect(await stateOf(roster[0])).toBe('EXPECTED')

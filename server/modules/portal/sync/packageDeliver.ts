@@ -8,15 +8,15 @@ import type { z } from 'zod'
 import { type Delivered, type ReceiptContent, receiptType } from '#contract/portal/packages'
 import {
   type Account,
-  cannot,
+  domainError,
   type Context,
   DomainError,
   insert,
   type Secrets,
-  sentAgain,
+  checkIdempotency,
   type Services,
   sql,
-  type Within,
+  type RunInTransaction,
 } from '#platform'
 import { executeAct } from './commands.ts'
 import type { Device } from './packageKeys.ts'
@@ -54,7 +54,7 @@ export async function deliver(
 
 /** Keeps a file as its author's; delivered again, or sent by the author too, it is one. @throws DomainError those of `deliver` and of `Files` */
 export async function deliverFile(
-  within: Within,
+  within: RunInTransaction,
   { secrets, files }: Services,
   id: string,
   sealed: unknown,
@@ -80,7 +80,7 @@ async function stored(ctx: Context, { content: { packageId, accountId }, hash }:
   const before = await ctx.find(sql<Receipt & { hash: Buffer }>`
     select id as "packageId", received_at, act_ids, content_hash as hash
     from sync.package where account_id = ${accountId} and id = ${packageId}`)
-  const known = sentAgain(before, {}, { hash })
+  const known = checkIdempotency(before, {}, { hash })
   return known && { packageId, receivedAt: known.receivedAt, actIds: known.actIds }
 }
 
@@ -130,7 +130,7 @@ function sign(secrets: Secrets, receipt: Receipt): Promise<string> {
 function refuseEnded(ctx: Context, { accountId, endsAt }: Device, keptAt: string | undefined): void {
   const signedBy = keptAt !== undefined && accountId === ctx.account.id ? new Date(keptAt) : ctx.now
   if (Math.min(signedBy.getTime(), ctx.now.getTime()) < Date.parse(endsAt)) return
-  throw cannot(
+  throw domainError(
     'PACKAGE_SESSION_ENDED',
     '打包的手机已退出登录，或被本人撤销，包裹里的事一件也没有办。请本人重新登录：事都还在手机里，联网后会自己发出，也可以重新打包。',
     'The phone that packed this was signed out or revoked; nothing in it was done. Its author should sign in again: everything is still on the phone, and will be sent or can be packed again.',

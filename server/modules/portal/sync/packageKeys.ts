@@ -3,7 +3,7 @@ import { createPublicKey } from 'node:crypto'
 import { calculateJwkThumbprint, type JWK } from 'jose'
 import type * as contract from '#contract/portal/packages'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { attempt, type Context, DomainError, mustBeFresh, type Secrets, sql, trustedKeys, trustKey } from '#platform'
+import { rateLimit, type Context, DomainError, requireRecentAuth, type Secrets, sql, trustedKeys, trustKey } from '#platform'
 
 /** What these keys are trusted for, as the ledger names it. */
 const purpose = 'sync.device'
@@ -28,11 +28,11 @@ export async function putDeviceKey(
   } catch {
     throw new DomainError('INVALID', { fields: [{ path: 'body.x', message: malformed }] })
   }
-  await attempt(ctx, 'device-key', secrets.passing('device-key', accountId), 30, 86_400)
+  await rateLimit(ctx, 'device-key', secrets.passing('device-key', accountId), 30, 86_400)
   const keyId = await calculateJwkThumbprint(key)
   // The key comes with the sign-in. Later it would speak for its owner from anywhere, so it asks who is there.
   const known = await trustedKeys(ctx, purpose, sql`k.holder_id = ${sessionId} and k.kid = ${keyId}`)
-  if (known.length === 0) mustBeFresh(ctx.account)
+  if (known.length === 0) requireRecentAuth(ctx.account)
   const { expiresAt } = await ctx.get(sql<{ expiresAt: string }>`
     select expires_at from platform.session where id = ${sessionId}`)
   const { kty, crv, x, y } = key

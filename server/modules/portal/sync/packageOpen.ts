@@ -8,7 +8,7 @@ import { inflateRaw } from 'node:zlib'
 import { compactDecrypt, compactVerify, importJWK } from 'jose'
 import type { z } from 'zod'
 import { PackageContent, packageType, PackedFile, packedFileType } from '#contract/portal/packages'
-import { type Context, DomainError, findHeader, readJson, type Secrets, type Within } from '#platform'
+import { type Context, DomainError, findHeader, readJson, type Secrets, type RunInTransaction } from '#platform'
 import { type Device, findDevice } from './packageKeys.ts'
 
 /** Bytes of content at most, unpacked: a small package must not become a large one. */
@@ -32,7 +32,7 @@ export async function openPackage(ctx: Context, secrets: Secrets, sealed: string
 }
 
 /** A file is large, so it is opened outside any transaction. @throws DomainError those of `openPackage` */
-export async function openFile(within: Within, secrets: Secrets, sealed: string) {
+export async function openFile(within: RunInTransaction, secrets: Secrets, sealed: string) {
   const signed = await decrypt(secrets, sealed, packedFileType)
   const device = await within((ctx) => signerOf(ctx, signed, packedFileType))
   const bytes = await verify(signed, device)

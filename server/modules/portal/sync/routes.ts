@@ -1,6 +1,6 @@
 import * as packages from '#contract/portal/packages'
 import * as contract from '#contract/portal/sync'
-import { done, handle, type Handled, handleInBatches, handleInSteps, type Services } from '#platform'
+import { done, handle, type RouteHandler, handleInBatches, handleInSteps, type Services } from '#platform'
 import { listConflicts, settleConflict } from './conflicts.ts'
 import { deliver, deliverFile } from './packageDeliver.ts'
 import { platformKeys, putDeviceKey } from './packageKeys.ts'
@@ -16,7 +16,7 @@ const fileLimit = { atOnce: 1, mostWaiting: 24 }
 /** Acts done in one transaction at most. */
 const mostActs = 50
 
-export function routes(services: Services): Handled[] {
+export function routes(services: Services): RouteHandler[] {
   return [
     handleInBatches(contract.putAct, mostActs, (ctx, calls) => executeTogether(services, ctx, calls)),
     handle(contract.getShelf, (ctx, { query }) => pageOf(ctx, services.perform, query.since)),

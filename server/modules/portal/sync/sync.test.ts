@@ -7,26 +7,26 @@ import * as attendance from '#contract/party-life/attendance'
 import type { BodyIn, Operation } from '#contract/operation'
 import { getPlanBasis, putKit, withdrawKit } from '#contract/party-life/plans'
 import { documents, getShelf, keyOf, listConflicts, putAct, settleConflict, shortKey } from '#contract/portal/sync'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql, transact } from '#platform'
 import { foundGroup } from '../../../test/group.ts'
 import { beginThemeDay } from '../../../test/gathering.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let recorder: Person
 let secretary: Person
 let member: Person
 let members: string[]
 
 beforeAll(async () => {
-  home = await openTestHouse()
-  members = await home.addMembers('甲村党支部', 4)
-  recorder = await home.signIn('RECORDER', '甲村党支部', { name: '罗记录' })
-  secretary = await home.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李书记' })
-  member = await home.signIn('MEMBER', '甲村党支部', { name: '普阿诺', memberId: members[0] ?? '' })
+  testApp = await createTestApp()
+  members = await testApp.addMembers('甲村党支部', 4)
+  recorder = await testApp.signIn('RECORDER', '甲村党支部', { name: '罗记录' })
+  secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李书记' })
+  member = await testApp.signIn('MEMBER', '甲村党支部', { name: '普阿诺', memberId: members[0] ?? '' })
 })
 
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 type Params = {
   organisationId: string
@@ -36,7 +36,7 @@ let params: Params
 let roster: string[]
 
 beforeEach(async () => {
-  const begun = await beginThemeDay(recorder, home.node('甲村党支部'))
+  const begun = await beginThemeDay(recorder, testApp.node('甲村党支部'))
   params = begun.params
   roster = begun.gathering.roster.map(({ memberId }) => memberId)
 })
@@ -59,7 +59,7 @@ const mark = (memberId: string, state: string, deviceAt = new Date().toISOString
 const stateOf = async (memberId: string) =>
   (await recorder.call(meetings.getGathering, { params })).roster.find((row) => row.memberId === memberId)?.state
 const count = (type: string) =>
-  home.inside(async (ctx) => (await ctx.get(sql<{ n: number }>`select count(*)::int as n from platform.event where type = ${type}`)).n)
+  testApp.inside(async (ctx) => (await ctx.get(sql<{ n: number }>`select count(*)::int as n from platform.event where type = ${type}`)).n)
 
 describe('an act', () => {
   test('that arrives again gives the same receipt and does nothing', async () => {
@@ -84,7 +84,7 @@ describe('an act', () => {
   test('whose transaction dies before it is committed is done when it comes again', async () => {
     const sent = act(recorder, attendance.putAttendance, { body: mark(roster[1] ?? '', 'PRESENT_ONSITE') })
     await expect(
-      transact(home.house.jobsPool, async (ctx) => {
+      transact(testApp.app.jobsPool, async (ctx) => {
         await ctx.query(sql`insert into sync.act (account_id, id, operation, content_hash, seq, device_at, received_at, outcome)
           values (${recorder.accountId}, ${sent.params.actId}, 'x', '', 0, platform.now(), platform.now(), 'DONE')`)
         await ctx.query(sql`select pg_terminate_backend(pg_backend_pid())`)
@@ -109,7 +109,7 @@ describe('an act', () => {
   })
 
   test('is done with the rights of its author in the post of then, no more', async () => {
-    const foreign = await home.signIn('RECORDER', '丙村党支部')
+    const foreign = await testApp.signIn('RECORDER', '丙村党支部')
     const body = { body: mark(roster[1] ?? '', 'ABSENT') }
     expect(await foreign.call(putAct, act(foreign, attendance.putAttendance, body))).toMatchObject({ problem: { code: 'NOT_FOUND' } })
     expect(await member.call(putAct, act(member, attendance.putAttendance, body))).toMatchObject({ problem: { code: 'NOT_ALLOWED' } })
@@ -210,7 +210,7 @@ describe('acts that arrive together', () => {
         params: { ...params, memberId },
         body: { how: 'CODE', token: code, deviceAt: new Date().toISOString() },
       })
-    const others = await Promise.all(members.slice(1).map((memberId) => home.signIn('MEMBER', '甲村党支部', { memberId })))
+    const others = await Promise.all(members.slice(1).map((memberId) => testApp.signIn('MEMBER', '甲村党支部', { memberId })))
     const [second, third, fourth] = others as [Person, Person, Person]
     const [own = '', theirs = '', wrong = '', stranger = ''] = members
     const before = signIn(member, own)
@@ -322,13 +322,13 @@ describe('the shelf', () => {
   }
 
   test('holds what its owner may see, and then only what changed', async () => {
-    await home.catchUp()
+    await testApp.catchUp()
     const first = await pull(recorder)
     expect(keysOf(first)).toEqual(expect.arrayContaining([gatheringKey(params), 'identity.me']))
     const calm = await pull(recorder, first.cursor)
     expect([calm.entries, calm.held]).toEqual([[], null])
     await recorder.call(attendance.putAttendance, { params, body: mark(roster[1] ?? '', 'ABSENT') as never })
-    await home.catchUp()
+    await testApp.catchUp()
     const next = await pull(recorder, first.cursor)
     expect(keysOf(next)).toEqual([gatheringKey(params)])
     expect(next.entries[0]?.answer).toMatchObject({ id: params.gatheringId, state: 'IN_PROGRESS' })
@@ -344,7 +344,7 @@ describe('the shelf', () => {
         body: { ...body, title: `党课 ${n}`, segments: [{ id: randomUUID(), kind: 'PARTY_LECTURE' }] },
       })
     }
-    await home.catchUp()
+    await testApp.catchUp()
     const whole = await pull(recorder)
     const gatherings = keysOf(whole).filter((key) => key.startsWith(meetings.getGathering.id))
     expect(gatherings.length).toBeGreaterThan(30)
@@ -355,34 +355,34 @@ describe('the shelf', () => {
     const planned = first.entries.find(({ answer }) => (answer as { state?: string } | null)?.state === 'PLANNED')
     const sent = planned?.params as Params
     await recorder.call(meetings.cancelGathering, { params: sent, body: { reason: '下大雨' } })
-    await home.catchUp()
+    await testApp.catchUp()
     const rest = await pull(recorder, first.cursor)
     expect(rest.entries.find((entry) => keyOf(entry) === gatheringKey(sent))?.answer).toMatchObject({ state: 'CANCELLED' })
   })
 
   test('of a group leader holds the meetings of the group, and what changes in them', async () => {
-    const group = await foundGroup(home, home.node('甲村党支部'), '甲村第一党小组')
-    const leader = await home.signIn('GROUP_LEADER', group, { name: '普阿诺', memberId: members[0] ?? '' })
+    const group = await foundGroup(testApp, testApp.node('甲村党支部'), '甲村第一党小组')
+    const leader = await testApp.signIn('GROUP_LEADER', group, { name: '普阿诺', memberId: members[0] ?? '' })
     const own = { organisationId: group.id, gatheringId: randomUUID() }
     const segments = [{ id: randomUUID(), kind: 'GROUP_MEETING' as const }]
     const body = { title: '党小组会', segments, mode: 'ONSITE' as const, plannedStart: new Date().toISOString(), groupId: group.id }
     await leader.call(meetings.putGathering, { params: own, body })
-    await home.catchUp()
+    await testApp.catchUp()
     const first = await pull(leader)
     expect(keysOf(first)).toContain(gatheringKey(own))
     expect(keysOf(first)).not.toContain(gatheringKey(params))
     await recorder.call(meetings.cancelGathering, {
-      params: { ...own, organisationId: home.node('甲村党支部').id },
+      params: { ...own, organisationId: testApp.node('甲村党支部').id },
       body: { reason: '下大雨' },
     })
-    await home.catchUp()
+    await testApp.catchUp()
     const next = await pull(leader, first.cursor)
     expect(next.entries.find((entry) => keyOf(entry) === gatheringKey(own))?.answer).toMatchObject({ state: 'CANCELLED' })
   })
 
   test('has a theme-day kit from above before its day, and no longer once it was withdrawn', async () => {
-    const town = home.node('甲镇党委')
-    const publisher = await home.signIn('COMMITTEE_ADMIN', town)
+    const town = testApp.node('甲镇党委')
+    const publisher = await testApp.signIn('COMMITTEE_ADMIN', town)
     const kit = { organisationId: town.id, kitId: randomUUID() }
     const agenda = [{ id: randomUUID(), title: '诵读公约' }]
     const month = new Date().toISOString().slice(0, 7)
@@ -400,7 +400,7 @@ describe('the shelf', () => {
   })
 
   test('for another post begins anew and holds nothing of the first', async () => {
-    const foreign = await home.signIn('RECORDER', '丙村党支部')
+    const foreign = await testApp.signIn('RECORDER', '丙村党支部')
     const { cursor } = await pull(recorder)
     const page = await pull(foreign, cursor)
     expect(keysOf(page)).not.toContain(gatheringKey(params))

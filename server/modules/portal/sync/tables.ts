@@ -1,7 +1,7 @@
 import { keeps, outcomes } from '#contract/portal/sync'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   {
     table: 'sync.act',
     placement: 'distributed',

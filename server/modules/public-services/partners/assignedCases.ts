@@ -1,22 +1,27 @@
 /** Cases of service items in a department's own system: it reads what was applied for, so that nobody types it again, and sends back what its people have done. */
-import { itsKind, move, present, readWhole, refuse, refuseAmiss, type Whole } from '#modules/core/cases'
+import { itsKind, move, present, readCaseDetail, refuse, refuseAmiss, type CaseDetail } from '#modules/core/cases'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/public-services/partners'
 import { holds } from '#contract/roles'
-import { cannot, type Context, DomainError, inNameOf, isId, pageOf, type Services, sql, wrongCursor } from '#platform'
+import { domainError, type Context, DomainError, onBehalfOf, isId, pageOf, type Services, sql, invalidCursor } from '#platform'
 import { filesIn, list } from '#procedures'
 import { dayOf } from '#rules'
 import { type Partner, partnerOf } from './partners.ts'
 
 type Keys = Pick<Services, 'secrets'>
 
-const sidesOf = ({ agencyId }: Partner, { offices }: Whole) => [...offices].flatMap(([side, { id }]) => (id === agencyId ? [side] : []))
+const sidesOf = ({ agencyId }: Partner, { offices }: CaseDetail) =>
+  [...offices].flatMap(([side, { id }]) => (id === agencyId ? [side] : []))
 
 /** SQL: the turn `t` is one that a system takes. What was handed up for being late, and looking on, are for people. */
 export const isTaken = sql`t.side in ('window', 'department', 'head', 'station') and not t.raised`
 
 const renewKey = () =>
-  cannot('NOT_ALLOWED', '请本单位现任负责人换一个新密钥，再办理办件。', 'For cases, have the key renewed by a present head of this agency.')
+  domainError(
+    'NOT_ALLOWED',
+    '请本单位现任负责人换一个新密钥，再办理办件。',
+    'For cases, have the key renewed by a present head of this agency.',
+  )
 
 /** The department's system that calls. Whoever was shown its key must head the agency today. @throws DomainError KEY_REFUSED, NOT_ALLOWED */
 async function systemOf(ctx: Context, { identity }: Pick<Services, 'identity'>): Promise<Partner> {
@@ -35,13 +40,13 @@ export async function withGivenCase<T>(
   keys: Keys & Pick<Services, 'identity'>,
   caseId: string,
   does: 'read' | 'move',
-  work: (part: Context, whole: Whole, partner: Partner) => Promise<T>,
+  work: (part: Context, whole: CaseDetail, partner: Partner) => Promise<T>,
 ): Promise<T> {
   const partner = await systemOf(ctx, keys)
-  return ctx.as({ ...inNameOf({ id: partner.id, name: `对接系统：${partner.name}` }), record: caseId }, async (part) => {
+  return ctx.as({ ...onBehalfOf({ id: partner.id, name: `对接系统：${partner.name}` }), record: caseId }, async (part) => {
     const which = sql`k.id = ${caseId} and ${itsKind} = 'service'
       and exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.node_id = ${partner.agencyId} and ${isTaken})`
-    const whole = await readWhole(part, keys, which, does === 'move')
+    const whole = await readCaseDetail(part, keys, which, does === 'move')
     const { id: operation } = does === 'move' ? contract.moveGivenCase : contract.getGivenCase
     part.audit({ operation, county: whole.county, subjectId: whole.applicantId, rows: 1 })
     return work(part, whole, partner)
@@ -50,7 +55,7 @@ export async function withGivenCase<T>(
 
 export async function listGivenCases(ctx: Context, services: Services, { cursor, limit }: QueryOf<typeof contract.listGivenCases>) {
   const { agencyId } = await systemOf(ctx, services)
-  if (cursor !== undefined && !isId(cursor)) throw wrongCursor()
+  if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
   const rows = await ctx.query(sql<ReturnsOf<typeof contract.listGivenCases>['items'][number] & { key: string }>`
     select distinct k.id, k.number, k.procedure, k.state, k.entries, k.id::text as key
     from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
@@ -60,7 +65,7 @@ export async function listGivenCases(ctx: Context, services: Services, { cursor,
   return { items, next: next === null ? null : (items.at(-1)?.id ?? null) }
 }
 
-export async function getGivenCase(ctx: Context, whole: Whole, partner: Partner): Promise<ReturnsOf<typeof contract.getGivenCase>> {
+export async function getGivenCase(ctx: Context, whole: CaseDetail, partner: Partner): Promise<ReturnsOf<typeof contract.getGivenCase>> {
   const { id, number, procedure, version, state, waitsFor, steps } = await present(ctx, whole, {
     own: false,
     sides: sidesOf(partner, whole),
@@ -79,7 +84,7 @@ export async function getGivenCase(ctx: Context, whole: Whole, partner: Partner)
   }
 }
 
-export const hasFile = ({ rows }: Whole, fileId: string): boolean =>
+export const hasFile = ({ rows }: CaseDetail, fileId: string): boolean =>
   rows.flatMap(({ answers }) => filesIn(answers)).some((file) => file.fileId === fileId)
 
 /** Whoever has the key can act by it, so it can do nothing that they could not do at their desk, and what it does is their hand. @throws DomainError NOT_ALLOWED */
@@ -94,7 +99,7 @@ async function holderOf(ctx: Context, { keyedBy }: Partner) {
 export async function moveGivenCase(
   ctx: Context,
   keys: Services,
-  whole: Whole,
+  whole: CaseDetail,
   partner: Partner,
   entryId: string,
   { step, answers, official, seen }: BodyOf<typeof contract.moveGivenCase>,
@@ -106,7 +111,7 @@ export async function moveGivenCase(
   const { by = [], form = '', notWhoDid = [], recuses } = Object.hasOwn(defined.steps, step) ? (defined.steps[step] ?? {}) : {}
   const side = (recuses === true ? undefined : list(by).find((one) => sidesOf(partner, whole).includes(one))) ?? ''
   const holder = await holderOf(ctx, partner)
-  await ctx.as({ ...inNameOf(holder), record: whole.id }, (part) => refuse(part, whole, { step, side }))
+  await ctx.as({ ...onBehalfOf(holder), record: whole.id }, (part) => refuse(part, whole, { step, side }))
   if (seen !== rows.length) throw new DomainError('STALE_VERSION')
   if (rows.some((row) => notWhoDid.includes(row.step) && row.answers['official'] === official))
     throw new DomainError('SAME_PERSON', {

@@ -1,13 +1,13 @@
 /** Reports in an agency's own system: it reads those in which the agency has a part, and takes the steps of the unit while the agency is the unit. */
-import { asReadBy, move, present, readWhole, refuse, refuseAmiss, type Whole } from '#modules/core/cases'
+import { asReadBy, move, present, readCaseDetail, refuse, refuseAmiss, type CaseDetail } from '#modules/core/cases'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/public-services/partners'
-import { comesAfter, type Context, DomainError, inNameOf, keyOfMoment, pageOf, sql, type Services } from '#platform'
+import { afterCursor, type Context, DomainError, onBehalfOf, keyOfMoment, pageOf, sql, type Services } from '#platform'
 import { attach, dueAt, type Keys, rowOf, storyOf } from '#modules/public-services/reports'
 import { type Partner, partnerOf } from './partners.ts'
 
 const systemOf = (ctx: Context) => partnerOf(ctx, undefined, 'DEPARTMENT')
-const sidesOf = ({ agencyId }: Partner, { offices }: Whole) => (offices.get('unit')?.id === agencyId ? ['unit'] : [])
+const sidesOf = ({ agencyId }: Partner, { offices }: CaseDetail) => (offices.get('unit')?.id === agencyId ? ['unit'] : [])
 
 /** The work sees this one report, and the audit names the system. @throws DomainError KEY_REFUSED, NOT_FOUND */
 export async function withGiven<T>(
@@ -15,13 +15,13 @@ export async function withGiven<T>(
   keys: Keys,
   caseId: string,
   does: 'read' | 'move',
-  work: (part: Context, whole: Whole, partner: Partner) => Promise<T>,
+  work: (part: Context, whole: CaseDetail, partner: Partner) => Promise<T>,
 ): Promise<T> {
   const partner = await systemOf(ctx)
-  return ctx.as({ ...inNameOf({ id: partner.id, name: `对接系统：${partner.name}` }), record: caseId }, async (part) => {
+  return ctx.as({ ...onBehalfOf({ id: partner.id, name: `对接系统：${partner.name}` }), record: caseId }, async (part) => {
     const which = sql`k.id = ${caseId} and k.procedure = 'report'
       and exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.node_id = ${partner.agencyId})`
-    const whole = await readWhole(part, keys, which, does === 'move')
+    const whole = await readCaseDetail(part, keys, which, does === 'move')
     part.audit({
       operation: does === 'move' ? contract.moveGiven.id : contract.getGiven.id,
       county: whole.county,
@@ -36,11 +36,11 @@ export async function listGiven(ctx: Context, { cursor, limit }: QueryOf<typeof 
   const { agencyId } = await systemOf(ctx)
   const rows = await ctx.query(sql<ReturnsOf<typeof contract.listGiven>['items'][number] & { key: string }>`
     select id, number, state, entries, ${keyOfMoment(sql`made_at`)} as key from reports.report
-    where unit_id = ${agencyId} and is_open and ${comesAfter(cursor, { at: sql`made_at`, id: sql`id` })} order by made_at desc, id desc limit ${limit + 1}`)
+    where unit_id = ${agencyId} and is_open and ${afterCursor(cursor, { at: sql`made_at`, id: sql`id` })} order by made_at desc, id desc limit ${limit + 1}`)
   return pageOf(rows, limit)
 }
 
-export async function getGiven(ctx: Context, whole: Whole, partner: Partner): Promise<ReturnsOf<typeof contract.getGiven>> {
+export async function getGiven(ctx: Context, whole: CaseDetail, partner: Partner): Promise<ReturnsOf<typeof contract.getGiven>> {
   const { id, number, category, areaCode, spot, state } = await rowOf(ctx, whole)
   const shown = await present(ctx, whole, { own: false, sides: sidesOf(partner, whole) })
   const next = { dueAt: dueAt(whole)?.toISOString() ?? null, entries: whole.rows.length, steps: shown.steps.map(({ step }) => step) }
@@ -51,7 +51,7 @@ export async function getGiven(ctx: Context, whole: Whole, partner: Partner): Pr
 export async function moveGiven(
   ctx: Context,
   keys: Services,
-  whole: Whole,
+  whole: CaseDetail,
   partner: Partner,
   entryId: string,
   { step, ...said }: BodyOf<typeof contract.moveGiven>,

@@ -2,7 +2,7 @@
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/partners'
 import { holds } from '#contract/roles'
-import { addJob, comesAfter, type Context, insert, type Job, keyOfMoment, type Node, pageOf, sql, type TasksOf } from '#platform'
+import { addJob, afterCursor, type Context, insert, type Job, keyOfMoment, type Node, pageOf, sql, type TasksOf } from '#platform'
 
 export interface Delivery {
   /** Of the partner. */
@@ -43,7 +43,7 @@ export async function listDeliveries(
   const rows = await ctx.query(sql<ReturnsOf<typeof contract.listDeliveries>['items'][number] & { key: string }>`
     select id, type, subject, made_at, state, attempts, failure, status, ${keyOfMoment(sql`made_at`)} as key from partners.delivery
     where ${isFor(node, partnerId)} and ${state === undefined ? sql`true` : sql`state = ${state}`}
-      and ${comesAfter(cursor, { at: sql`made_at`, id: sql`id` })} order by made_at desc, id desc limit ${limit + 1}`)
+      and ${afterCursor(cursor, { at: sql`made_at`, id: sql`id` })} order by made_at desc, id desc limit ${limit + 1}`)
   return pageOf(rows, limit)
 }
 

@@ -1,7 +1,7 @@
 /** The routes of GeoReport v2: each answer and each refusal as JSON, or as XML with the specification's element names. */
 import * as contract from '#contract/public-services/georeport'
 import type { Operation, ReturnsOf } from '#contract/operation'
-import { type Call, type Context, handle, type Handled, inLanguage, type Refusal, type Services } from '#platform'
+import { type Call, type Context, handle, type RouteHandler, inLanguage, type Refusal, type Services } from '#platform'
 import { listUpdates, postRequest, postUpdate } from './open311Keyed.ts'
 import { countyOf, discovery, getRequest, getService, getToken, listRequests, listServices } from './open311Public.ts'
 import { xmlOf } from './xml.ts'
@@ -41,7 +41,11 @@ const refusal: Refusal = ({ status: ours, fields, sentence }, language, path) =>
 }
 
 /** @param root the outermost element of its XML */
-function route<O extends Operation>(operation: O, root: string, work: (ctx: Context, call: Call<O>) => Promise<ReturnsOf<O>>): Handled {
+function route<O extends Operation>(
+  operation: O,
+  root: string,
+  work: (ctx: Context, call: Call<O>) => Promise<ReturnsOf<O>>,
+): RouteHandler {
   const handled = handle(operation, async (ctx, call) => {
     const result = await work(ctx, call)
     if ((call.params as { format?: string }).format === 'xml') call.answer.bytes(Buffer.from(asXml(root, result)), xmlType)
@@ -52,7 +56,7 @@ function route<O extends Operation>(operation: O, root: string, work: (ctx: Cont
 
 const [requests, updates] = ['service_requests', 'service_request_updates']
 
-export const open311 = (services: Services): Handled[] => [
+export const open311 = (services: Services): RouteHandler[] => [
   route(contract.getDiscovery, 'discovery', async (ctx, { origin }) => discovery(ctx, origin, services.demo)),
   route(contract.listServices, 'services', async (ctx, { query }) => listServices(ctx, await countyOf(ctx, query))),
   route(contract.getService, 'service_definition', async (ctx, { query, params }) =>

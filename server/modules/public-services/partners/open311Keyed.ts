@@ -3,7 +3,7 @@ import { assertServed, findServedArea } from '#modules/directory/agencies'
 import type * as contract from '#contract/public-services/georeport'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import { OrderNumber } from '#contract/public-services/partners'
-import { type Context, hashOf, idOf, type Services, sql, wrong } from '#platform'
+import { type Context, hashOf, idOf, type Services, sql, validationError } from '#platform'
 import { categoryOf } from '#procedures/reports'
 import { findArea, type Keys, type Reporter, unsigned } from '#modules/public-services/reports'
 import { countyOf, missing, unknown } from './open311Public.ts'
@@ -52,10 +52,10 @@ export async function postRequest(ctx: Context, services: Services, origin: stri
     (await findArea(ctx, { areaCode: sent.address_id || undefined, spot }, township ?? `${county}000000`)) ??
     (await findArea(ctx, { areaCode: township }))
   if (!area?.code.startsWith(county))
-    throw wrong('INVALID', 'body.attribute[township]', '请选本县的一个乡镇（街道）。', 'Choose a township of this county.')
+    throw validationError('INVALID', 'body.attribute[township]', '请选本县的一个乡镇（街道）。', 'Choose a township of this county.')
   const orderNumber = attributeOf(sent, 'external_id')
   if (!OrderNumber.optional().safeParse(orderNumber).success)
-    throw wrong('INVALID', 'body.attribute[external_id]', '最多 64 位字母、数字或短横。', 'Up to 64 letters, digits and hyphens.')
+    throw validationError('INVALID', 'body.attribute[external_id]', '最多 64 位字母、数字或短横。', 'Up to 64 letters, digits and hyphens.')
   const words = { what: wordsIn(sent, sent.description), address: wordsIn(sent, sent.address_string) }
   const order = { ...words, orderNumber, category, areaCode: area.code, spot, fileIds: [], reporter: reporterIn(sent) }
   const { number, tokenId } = await putOrder(ctx, services, partner, origin, order)

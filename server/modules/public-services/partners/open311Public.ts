@@ -2,7 +2,7 @@
 import { actsAsCounty } from '#modules/directory/areas'
 import type * as contract from '#contract/public-services/georeport'
 import type { QueryOf } from '#contract/operation'
-import { type Context, DomainError, isId, sql, wrong } from '#platform'
+import { type Context, DomainError, isId, sql, validationError } from '#platform'
 import { categories, categoryOf, groups, other, termOf } from '#procedures/reports'
 import { bookOf, type PublicReport, readPublic, stateWords } from '#modules/public-services/reports'
 import { addDays, dayOf } from '#rules'
@@ -13,7 +13,7 @@ const mostDays = 90
 const changeset = '2026-12-25T00:00:00+08:00'
 
 const say = ({ caller }: Context, zh: string, en: string) => ({ zh, en })[caller.language]
-export const missing = (name: string) => wrong('INVALID', `query.${name}`, '这一项必须填。', 'This is required.')
+export const missing = (name: string) => validationError('INVALID', `query.${name}`, '这一项必须填。', 'This is required.')
 export const unknown = (name: string) => new DomainError('NOT_FOUND', { sentence: { zh: `没有这个 ${name}。`, en: `No such ${name}.` } })
 export const startOf = (day: string) => `${day}T00:00:00+08:00`
 
@@ -125,7 +125,12 @@ function isWithin({ now }: Context, dates: (string | undefined)[]) {
   const last = until ?? (from === undefined ? dayOf(now) : addDays(from, mostDays))
   const first = from ?? addDays(last, -mostDays)
   if (first > last || addDays(first, mostDays) < last)
-    throw wrong('INVALID', 'query.end_date', `应在 start_date 之后${mostDays}天内。`, `Must be within ${mostDays} days after start_date.`)
+    throw validationError(
+      'INVALID',
+      'query.end_date',
+      `应在 start_date 之后${mostDays}天内。`,
+      `Must be within ${mostDays} days after start_date.`,
+    )
   return sql`r.made_at >= ${startOf(first)}::timestamptz and r.made_at < ${startOf(addDays(last, 1))}::timestamptz`
 }
 

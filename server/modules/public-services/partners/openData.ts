@@ -4,7 +4,7 @@ import { stringify } from 'csv-stringify/sync'
 import { actsAsCounty } from '#modules/directory/areas'
 import { numberInParts } from '#contract/core/cases'
 import * as contract from '#contract/public-services/partners'
-import { handle, type Handled, sql } from '#platform'
+import { handle, type RouteHandler, sql } from '#platform'
 import { findProcedure } from '#procedures/definitions'
 import { categories, categoryOf } from '#procedures/reports'
 import { isOfMonth, isShownIn, type PublicReport, readPublic } from '#modules/public-services/reports'
@@ -79,7 +79,7 @@ async function inPortions<T>(rows: readonly PublicReport[], write: (some: Public
   return written
 }
 
-export const openData: Handled[] = [
+export const openData: RouteHandler[] = [
   handle(
     contract.getOpenData,
     async (ctx, { params: { county, month, ending }, answer }) => {

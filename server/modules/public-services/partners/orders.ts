@@ -4,7 +4,7 @@ import { areaOf } from '#modules/directory/agencies'
 import { prefixOf } from '#modules/directory/areas'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/partners'
-import { attempt, cannot, type Context, DomainError, insert, inTurn, type Services, sql, wrong } from '#platform'
+import { rateLimit, domainError, type Context, DomainError, insert, advisoryLock, type Services, sql, validationError } from '#platform'
 import {
   answer,
   fileReport,
@@ -40,15 +40,15 @@ const mobileIn = (phone: string): string => /^(?:(?:\+|00)?86)?(1\d{10})$/.exec(
 export async function putOrder(ctx: Context, services: Services, partner: Partner, origin: string, order: Order): Promise<Receipt> {
   const [tokenId, secret] = [randomUUID(), randomBytes(16).toString('hex')]
   const { orderNumber = tokenId, reporter, ...sent } = order
-  await inTurn(ctx, `order ${partner.id} ${orderNumber}`)
+  await advisoryLock(ctx, `order ${partner.id} ${orderNumber}`)
   const before = await ctx.find(
     sql<Receipt>`select number, token_id from partners.order o where ${isOf(partner)} and order_number = ${orderNumber}`,
   )
   if (before !== undefined) return before
-  await attempt(ctx, 'order', services.secrets.passing('partner', partner.id), mostOrders, 600)
+  await rateLimit(ctx, 'order', services.secrets.passing('partner', partner.id), mostOrders, 600)
   const area = await findArea(ctx, sent)
   if (area !== undefined && !area.code.startsWith(prefixOf(await areaOf(ctx, partner.agencyId))))
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.areaCode',
       '这个地方不在登记单位的辖区内。',
@@ -98,6 +98,6 @@ export async function answerOrder(
   const token = await tokenOf(ctx, partner, orderNumber)
   if (token.state === null) throw new DomainError('WRONG_STATE')
   if (said.step === 'confirm' && token.isOfUnit)
-    throw cannot('WRONG_STATE', '承办单位的系统不能替反映人确认。', 'A system of the unit that did the work cannot confirm it.')
+    throw domainError('WRONG_STATE', '承办单位的系统不能替反映人确认。', 'A system of the unit that did the work cannot confirm it.')
   await seeing(ctx, token.caseId, (part) => answer(part, keys, token, entryId, { ...said, fileIds: [] }))
 }

@@ -12,19 +12,19 @@ import type { BodyIn } from '#contract/operation'
 import * as contract from '#contract/public-services/partners'
 import { putReport } from '#contract/public-services/reports'
 import { listMyTasks } from '#contract/portal/tasks'
-import { onServer, type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { onServer, type TestApp, createTestApp, type Person } from '#test-app'
 import { rebuild, setClock, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { tablesWith } from '../../../test/leakMarkers.ts'
 import { genericClient } from '../../../test/georeport/client.ts'
 import { type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
-import { doAdded, doWhole } from '../../../test/passTime.ts'
+import { runQueuedJobs, runJobToEnd } from '../../../test/passTime.ts'
 import { asReport, city, community, drawGrid, photoOf, report, sendFile, township } from '../../../test/reporting.ts'
 import { announceReports } from './announce.ts'
 
 type Values = Record<string, string>
 type System = Awaited<ReturnType<typeof register>>
-let place: OpenTestHouse, anybody: Person, ours: string, theirs: string
+let testApp: TestApp, anybody: Person, ours: string, theirs: string
 let centre: Desk, urban: Desk
 let app: System, hotline: System, cleaners: System, builders: System
 
@@ -65,33 +65,33 @@ beforeAll(async () => {
   setClock(new Date(`${today}T10:17:00+08:00`))
   await once(server.listen(0, '127.0.0.1'), 'listening')
   theirs = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-  place = await openTestHouse(undefined, { webhookOrigins: [theirs], logLevel: 'trace', logTo: { write: (line) => void log.push(line) } })
-  place.house.app.addHook('onSend', async (_request, _reply, payload) => void outputs.push(String(payload)))
-  ours = await place.house.app.listen({ port: 0, host: '127.0.0.1' })
-  anybody = place.stranger
-  await fillOffices(place)
-  await drawGrid(place)
-  centre = await deskAt(place, '李春华', city, 'ANY', 'AGENCY_HEAD')
-  urban = await deskAt(place, '罗有才', city, 'URBAN', 'AGENCY_HEAD')
+  testApp = await createTestApp(undefined, { webhookOrigins: [theirs], logLevel: 'trace', logTo: { write: (line) => void log.push(line) } })
+  testApp.app.http.addHook('onSend', async (_request, _reply, payload) => void outputs.push(String(payload)))
+  ours = await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
+  anybody = testApp.stranger
+  await fillOffices(testApp)
+  await drawGrid(testApp)
+  centre = await deskAt(testApp, '李春华', city, 'ANY', 'AGENCY_HEAD')
+  urban = await deskAt(testApp, '罗有才', city, 'URBAN', 'AGENCY_HEAD')
   app = await register(centre, 'APP', '/app')
   hotline = await register(centre, 'HOTLINE', '/hotline')
   cleaners = await register(urban, 'DEPARTMENT', '/cleaners')
-  builders = await register(await deskAt(place, '张立新', city, 'HOUSING', 'AGENCY_HEAD'), 'DEPARTMENT', '/builders')
+  builders = await register(await deskAt(testApp, '张立新', city, 'HOUSING', 'AGENCY_HEAD'), 'DEPARTMENT', '/builders')
 })
 afterAll(async () => {
   server.close().closeAllConnections()
-  await place.close()
+  await testApp.close()
 })
 
 const rubbish = { category: 'E0102', ownership: 'PUBLIC' }
 const soon = (holds: () => unknown) => vi.waitFor(holds, { interval: 5, timeout: 10_000 })
 const arrived = (system: System) => soon(async () => expect(await system.deliveries('WAITING')).toEqual([]))
 async function deliver(...to: System[]) {
-  await place.catchUp()
-  await doAdded(place.house, 'partners.deliver')
+  await testApp.catchUp()
+  await runQueuedJobs(testApp.app, 'partners.deliver')
   for (const system of to) await arrived(system)
 }
-const rowOf = (number = '') => place.inside((ctx) => ctx.get(sql<{ id: string }>`select * from reports.report where number = ${number}`))
+const rowOf = (number = '') => testApp.inside((ctx) => ctx.get(sql<{ id: string }>`select * from reports.report where number = ${number}`))
 const ofOrder = (orderNumber: string) => ({ secret: hotline.secret, params: { orderNumber } })
 const order = (orderNumber: string, more: Partial<BodyIn<typeof contract.putOrder>> = {}) =>
   anybody.call(contract.putOrder, { ...ofOrder(orderNumber), body: { what: signed, areaCode: community, reporter, ...more } })
@@ -349,9 +349,9 @@ test('a partner that hangs holds up nobody; after a day down it gets everything,
   /** The job runs at once, which tries nothing, and then when the next attempt is due. */
   async function tryUntil(attempts: number) {
     for (let n = builders.about(lost).length; n < attempts; n += 1) {
-      await doWhole(place.house, 'partners.deliver')
+      await runJobToEnd(testApp.app, 'partners.deliver')
       setClock(new Date(Date.now() + Math.min(2 ** (n - 1), 60) * 60_000 + 5000))
-      await doWhole(place.house, 'partners.deliver')
+      await runJobToEnd(testApp.app, 'partners.deliver')
       await soon(() => expect(builders.about(lost)).toHaveLength(n + 1))
     }
   }
@@ -366,24 +366,24 @@ test('a partner that hangs holds up nobody; after a day down it gets everything,
   expect((await builders.head.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('1条消息没有送到/builders')
   behaves.clear()
   expect(await builders.head.call(contract.replayDeliveries, { params: builders.params, body: {} })).toEqual({ count: 1 })
-  await rebuild(place.house.jobsPool, announceReports)
+  await rebuild(testApp.app.jobsPool, announceReports)
   await deliver(builders)
   const ids = builders.about(lost).map(({ headers }) => headers['webhook-id'])
   expect([ids.length, new Set(ids).size]).toEqual([56, 1])
 })
 
 test('an address that the operator no longer allows is not asked', async () => {
-  place.house.services.webhookOrigins = []
+  testApp.app.services.webhookOrigins = []
   await order('C-1')
   await deliver()
   await soon(async () => expect(await hotline.deliveries('WAITING')).toMatchObject([{ failure: 'NOT_ALLOWED' }]))
-  await doWhole(place.house, 'partners.forgetOld')
+  await runJobToEnd(testApp.app, 'partners.forgetOld')
   expect(await hotline.deliveries('WAITING'), 'what has not arrived is kept').toHaveLength(1)
 })
 
 test('who reported stands in no answer, webhook, table or log, also when a request is refused or breaks', async () => {
   await anybody.refusal(putReport, asReport({ what: signed, reporter, areaCode: 'x' }))
-  await onServer(place.url, 'alter table reports.reporter add check (false) not valid')
+  await onServer(testApp.url, 'alter table reports.reporter add check (false) not valid')
   await anybody.refusal(putReport, asReport({ what: signed, reporter }))
   await expect(order('D-1')).rejects.toThrow('UNEXPECTED')
   const query = new URLSearchParams({
@@ -395,7 +395,7 @@ test('who reported stands in no answer, webhook, table or log, also when a reque
   })
   await fetch(`${ours}/open311/v2/requests.json?${query.toString()}`, { method: 'POST' })
   expect(log.filter((line) => line.includes('request failed'))).toHaveLength(3)
-  expect(place.messages.map(({ phone }) => phone)).toContain(reporter.phone)
+  expect(testApp.messages.map(({ phone }) => phone)).toContain(reporter.phone)
   const [canaries, keys] = [
     ['丝雀', encodeURIComponent('丝雀'), reporter.phone, 'canary'],
     [app.secret, app.signingSecret],
@@ -403,5 +403,5 @@ test('who reported stands in no answer, webhook, table or log, also when a reque
   const everything = JSON.stringify([log, outputs, heard])
   expect(everything).toContain('<rss')
   expect([...canaries.filter((one) => everything.includes(one)), ...keys.filter((one) => log.join().includes(one))]).toEqual([])
-  expect(await tablesWith(place.url, ['丝雀', reporter.phone, 'canary', ...keys])).toEqual([])
+  expect(await tablesWith(testApp.url, ['丝雀', reporter.phone, 'canary', ...keys])).toEqual([])
 })

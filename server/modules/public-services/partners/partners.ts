@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/partners'
-import { type Context, DomainError, type Node, save, sentAgain, type Services, sql, update, wrong } from '#platform'
+import { type Context, DomainError, type Node, save, checkIdempotency, type Services, sql, update, validationError } from '#platform'
 import { hashOfSecret, isCentre } from '#modules/public-services/reports'
 import { isInUse } from './deliveries.ts'
 import { isAllowed } from './webhooks.ts'
@@ -47,19 +47,19 @@ export async function putPartner(
   { kind, renew, version, ...content }: BodyOf<typeof contract.putPartner>,
 ): Promise<ReturnsOf<typeof contract.putPartner>> {
   if (content.webhook !== '' && !isAllowed(services, content.webhook))
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.webhook',
       '平台不能向这个地址推送。请核对地址，或请运维人员把它的主机加入 WEBHOOK_ORIGINS。',
       'Nothing may be sent there. Check the address, or ask the operator to add its host to WEBHOOK_ORIGINS.',
     )
   if (kind === 'HOTLINE' && !(await isCentre(ctx, node)))
-    throw wrong('INVALID', 'body.kind', '热线由政府或受理中心登记。', 'A government or its centre registers the hotline.')
+    throw validationError('INVALID', 'body.kind', '热线由政府或受理中心登记。', 'A government or its centre registers the hotline.')
   const before = await ctx.find(
     sql<Partner & { renew: boolean }>`select *, false as renew from partners.partner where id = ${id} for update`,
   )
   const owner = { agencyId: node.id, county: node.county, kind }
-  if (sentAgain(before, owner, { ...content, renew }, version) !== undefined) return { keys: null }
+  if (checkIdempotency(before, owner, { ...content, renew }, version) !== undefined) return { keys: null }
   const keys = before === undefined || renew ? newKeys() : null
   const kept = keys && {
     keyHash: hashOfSecret(keys.key),

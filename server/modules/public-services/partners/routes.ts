@@ -1,12 +1,12 @@
 import * as contract from '#contract/public-services/partners'
-import { DomainError, done, handle, type Handled, type Services } from '#platform'
+import { DomainError, done, handle, type RouteHandler, type Services } from '#platform'
 import { listDeliveries, replay } from './deliveries.ts'
 import { getGiven, listGiven, moveGiven, withGiven } from './assignedReports.ts'
 import { getGivenCase, hasFile, listGivenCases, moveGivenCase, withGivenCase } from './assignedCases.ts'
 import { answerOrder, getOrder, putOrder } from './orders.ts'
 import { listPartners, partnerOf, putPartner, revoke } from './partners.ts'
 
-export const routes = (services: Services): Handled[] => [
+export const routes = (services: Services): RouteHandler[] => [
   handle(contract.listPartners, async (ctx, { node }) => ({ items: await listPartners(ctx, node) })),
   handle(contract.putPartner, (ctx, { node, params, body }) => putPartner(ctx, services, node, params.partnerId, body)),
   handle(contract.revokePartner, (ctx, { node, params }) => done(revoke(ctx, node, params.partnerId))),

@@ -1,9 +1,9 @@
 import { deliveryFailures, deliveryStates, deliveryTypes, partnerKinds } from '#contract/public-services/partners'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
 const byCounty = { placement: 'distributed', by: 'county', open: 'ids and numbers only' } as const
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   {
     table: 'partners.partner',
     placement: 'local',

@@ -1,7 +1,7 @@
 /** Sends deliveries as CloudEvents 1.0 (structured mode), signed as Standard Webhooks, at least once. */
 import { createHmac } from 'node:crypto'
 import type { deliveryFailures } from '#contract/public-services/partners'
-import { type Job, outsideTransactions, type Services, sql, type Within } from '#platform'
+import { type Job, assertNoTransaction, type Services, sql, type RunInTransaction } from '#platform'
 import { type Delivery, listens } from './deliveries.ts'
 
 type Due = Delivery & { attempts: number; webhook: string; signingSealed: Buffer }
@@ -22,7 +22,7 @@ export function isAllowed({ webhookOrigins }: Services, address: string): boolea
 export function deliver(services: Services): Job {
   const sending = new Set<string>()
   const woken = new Set<string>()
-  async function sendAll(within: Within, partnerId: string) {
+  async function sendAll(within: RunInTransaction, partnerId: string) {
     if (sending.has(partnerId)) return void woken.add(partnerId)
     sending.add(partnerId)
     try {
@@ -47,7 +47,7 @@ export function deliver(services: Services): Job {
 }
 
 /** The next attempt is set before this one is made, so a process that dies loses nothing. @returns was one due? */
-async function sendNext(services: Services, within: Within, partnerId: string): Promise<boolean> {
+async function sendNext(services: Services, within: RunInTransaction, partnerId: string): Promise<boolean> {
   const due = await within((ctx) =>
     ctx.find(sql<Due>`
       with next as materialized (
@@ -69,7 +69,7 @@ async function sendNext(services: Services, within: Within, partnerId: string): 
 
 /** Of the answer only the status is read; a redirect is a refusal. */
 async function send(services: Services, { id, partnerId, type, subject, madeAt, data, webhook, signingSealed }: Due): Promise<Outcome> {
-  outsideTransactions('a webhook')
+  assertNoTransaction('a webhook')
   if (!isAllowed(services, webhook)) return { failure: 'NOT_ALLOWED', status: null }
   const source = `urn:yigongli:partner:${partnerId}`
   const body = JSON.stringify({ specversion: '1.0', id, source, type, subject, time: madeAt, datacontenttype: 'application/json', data })

@@ -1,5 +1,5 @@
 /** Ratings 好差评: what a public service was worth to whoever was served, in their own judgement and in trips they did not have to make. */
-import { consequences } from '#modules/core/cases'
+import { stepHooks } from '#modules/core/cases'
 import type { Module } from '#platform'
 import { followCases, jobs } from './links.ts'
 import { ofRatings } from './statistics.ts'
@@ -15,7 +15,7 @@ export const ratings: Module = {
   projections: [followCases],
   measures: [ofRatings, ofSavings],
   provides() {
-    consequences.set('bad-review', ofOrders)
+    stepHooks.set('bad-review', ofOrders)
   },
   jobs,
 }

@@ -1,7 +1,7 @@
 /** Text messages: the link when a case has ended, a word when a bad review is answered. They name neither the service nor the rating: others may read a telephone. */
 import { randomBytes } from 'node:crypto'
 import { smsContent } from '#contract/administration/smsTemplates'
-import { addJob, attempt, type Context, DomainError, type Job, notify, type Projection, type Services, sql } from '#platform'
+import { addJob, rateLimit, type Context, DomainError, type Job, notify, type Projection, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
 import { hashOfSecret } from './rate.ts'
 import { findServed, isRated, isStaffPhone, readCase } from './served.ts'
@@ -31,7 +31,7 @@ export const followCases: Projection = {
 
 async function isWithinBudget(ctx: Context, { secrets }: Services, phone: string): Promise<boolean> {
   try {
-    await attempt(ctx, 'rating link', secrets.passing('rating link', phone), mostADay, daySeconds)
+    await rateLimit(ctx, 'rating link', secrets.passing('rating link', phone), mostADay, daySeconds)
     return true
   } catch (error) {
     if (error instanceof DomainError) return false

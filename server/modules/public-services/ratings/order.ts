@@ -1,10 +1,10 @@
 /** A bad review as an order (procedures/services/badReview.ts). It holds nothing of who rated, nor of which case, unless they agreed to be rung. */
 import { randomUUID } from 'node:crypto'
 import { areaOf, type Office, officesFor } from '#modules/directory/agencies'
-import { type Consequences, openWithPast } from '#modules/core/cases'
+import { type StepHooks, openWithPast } from '#modules/core/cases'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type { getRating, putRating } from '#contract/public-services/ratings'
-import { type Context, sql, wrong, type Services } from '#platform'
+import { type Context, sql, validationError, type Services } from '#platform'
 import { type Chosen, dueHere, stateOf } from '#procedures'
 import { dayOf } from '#rules'
 import { type Keys, readCase, seeing, type Served } from './served.ts'
@@ -27,14 +27,14 @@ export async function openOrder(
 ): Promise<string> {
   const office = offices.find(({ id }) => id === (officeId ?? id))
   if (office === undefined)
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.officeId',
       '这个单位没有办过这件事，请从列出的里面选。',
       'This office had no hand in it; choose from the list.',
     )
   if (mayRing && !applicant?.phone)
-    throw wrong('INVALID', 'body.mayRing', '办件里没有留电话，无法回访。', 'The case has no telephone to ring.')
+    throw validationError('INVALID', 'body.mayRing', '办件里没有留电话，无法回访。', 'The case has no telephone to ring.')
   const answers = {
     level,
     ...(reasons.length > 0 && { reasons }),
@@ -76,7 +76,7 @@ export async function followOrder(ctx: Context, keys: Keys, id: string): Promise
   }
 }
 
-export const ofOrders: Partial<Consequences> = {
+export const ofOrders: Partial<StepHooks> = {
   async moved(ctx, _keys, { id, life }) {
     if (stateOf(life) !== 'EXCLUDED') return
     await seeing(ctx, id, async (part) => {

@@ -1,9 +1,9 @@
 /** What whoever was served reads, and their rating. Both run as nobody, behind the wall of this one case. */
 import { hash } from 'node:crypto'
-import { readWhole } from '#modules/core/cases'
+import { readCaseDetail } from '#modules/core/cases'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { type getRating, isBad, type putRating, ratingReasons } from '#contract/public-services/ratings'
-import { cannot, type Context, inTurn, sql, wrong, type Services } from '#platform'
+import { domainError, type Context, advisoryLock, sql, validationError, type Services } from '#platform'
 import { dayOf } from '#rules'
 import { followOrder, openOrder } from './order.ts'
 import { findServed, isStaffDevice, type Keys, type Served } from './served.ts'
@@ -20,7 +20,7 @@ interface Kept {
 export const hashOfSecret = (secret: string): Buffer => hash('sha256', secret, 'buffer')
 
 async function read(ctx: Context, keys: Keys, caseId: string, deviceId: string) {
-  const whole = await readWhole(ctx, keys, sql`k.id = ${caseId}`)
+  const whole = await readCaseDetail(ctx, keys, sql`k.id = ${caseId}`)
   const served = await findServed(ctx, keys, whole)
   const kept = await ctx.find(
     sql<Kept>`select level, reasons, order_id from ratings.rating where county = ${whole.county} and id = ${caseId}`,
@@ -58,15 +58,15 @@ const refusals = {
 export async function rate(ctx: Context, keys: Services, caseId: string, deviceId: string, sent: Given): Promise<void> {
   const given = { ...sent, words: sent.words.trim(), reasons: ratingReasons.filter((reason) => sent.reasons.includes(reason)) }
   const { level, reasons } = given
-  await inTurn(ctx, `rating ${caseId}`)
+  await advisoryLock(ctx, `rating ${caseId}`)
   const { whole, served, kept, state } = await read(ctx, keys, caseId, deviceId)
   if (state === 'GIVEN' && kept?.level === level && kept.reasons.join() === reasons.join()) return
   if (state !== 'OPEN' || served === undefined) {
     const [code, zh, en] = refusals[state === 'OPEN' ? 'NONE' : state]
-    throw cannot(code, zh, en)
+    throw domainError(code, zh, en)
   }
   if (!isBad(level) && given.words !== '')
-    throw wrong('INVALID', 'body.words', '只有差评的话会转给单位，满意的不用写。', 'Words are passed on with a bad review alone.')
+    throw validationError('INVALID', 'body.words', '只有差评的话会转给单位，满意的不用写。', 'Words are passed on with a bad review alone.')
   const orderId = isBad(level) ? await openOrder(ctx, keys, served, given) : null
   const { county, id, receivedBy } = whole
   await ctx.query(sql`

@@ -7,35 +7,35 @@ import type { BodyIn } from '#contract/operation'
 import { countRatings, getMyRating, getRating, putMyRating, putRating } from '#contract/public-services/ratings'
 import { putProvision } from '#contract/directory/provisions'
 import { countSavings, listMySavings, listSavings } from '#contract/public-services/savings'
-import { openTestHouse, type OpenTestHouse } from '#test-app'
+import { createTestApp, type TestApp } from '#test-app'
 import { setClock, sql } from '#platform'
 import { nextWorkingDay } from '#procedures'
 import { addDays, checkCharacter, dayOf, rule } from '#rules'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
-import { doAdded, doWhole } from '../../../test/passTime.ts'
+import { runQueuedJobs, runJobToEnd } from '../../../test/passTime.ts'
 import { Person } from '../../../test/person.ts'
 
 const [county, town, otherTown] = ['532530000000', '532530102000', '532530103000']
 const today = dayOf(new Date())
 const receiptSecret = 'ABCDEFGH23'
-let place: OpenTestHouse
+let testApp: TestApp
 let clerk: Desk, colleague: Desk, lone: Desk, centre: Desk, government: Desk
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await fillOffices(place)
-  clerk = await deskAt(place, '罗窗口', town)
-  colleague = await deskAt(place, '镇主任', town, undefined, 'AGENCY_HEAD')
-  lone = await deskAt(place, '白独守', otherTown)
-  centre = await deskAt(place, '何复核', county, 'ANY')
-  government = await deskAt(place, '段县长', county, undefined, 'AGENCY_HEAD')
+  testApp = await createTestApp()
+  await fillOffices(testApp)
+  clerk = await deskAt(testApp, '罗窗口', town)
+  colleague = await deskAt(testApp, '镇主任', town, undefined, 'AGENCY_HEAD')
+  lone = await deskAt(testApp, '白独守', otherTown)
+  centre = await deskAt(testApp, '何复核', county, 'ANY')
+  government = await deskAt(testApp, '段县长', county, undefined, 'AGENCY_HEAD')
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 /** A device on which nobody is signed in. */
 const device = (deviceId: string = randomUUID()) =>
-  new Person(place.house.app, { accountId: '', postId: '', memberId: null, token: '', deviceId })
+  new Person(testApp.app.http, { accountId: '', postId: '', memberId: null, token: '', deviceId })
 
 let made = 0
 function somebody(phone = `198${String(made).padStart(8, '0')}`, born = 1940) {
@@ -46,10 +46,10 @@ function somebody(phone = `198${String(made).padStart(8, '0')}`, born = 1940) {
 
 /** What was sent to this telephone, once everything that waited is done. */
 async function messagesTo(phone: string): Promise<string[]> {
-  await place.catchUp()
-  for (const job of ['ratings.sendLinks', 'ratings.tellAnswer']) await doAdded(place.house, job)
-  await expect.poll(() => place.inside((ctx) => ctx.query(sql`select from platform.outgoing`))).toEqual([])
-  return place.messages.flatMap((message) => (message.phone === phone ? [message.text] : []))
+  await testApp.catchUp()
+  for (const job of ['ratings.sendLinks', 'ratings.tellAnswer']) await runQueuedJobs(testApp.app, job)
+  await expect.poll(() => testApp.inside((ctx) => ctx.query(sql`select from platform.outgoing`))).toEqual([])
+  return testApp.messages.flatMap((message) => (message.phone === phone ? [message.text] : []))
 }
 
 async function atCounter({ person, organisationId }: Desk, applicant = somebody()) {
@@ -74,7 +74,7 @@ async function orderAt({ person, organisationId }: Desk) {
 
 /** This month, as it reads on the day on which it is published. */
 async function numbers({ person, organisationId }: Desk) {
-  await place.catchUp()
+  await testApp.catchUp()
   const asked = { params: { organisationId }, query: { month: today.slice(0, 7) } }
   const [now, early] = [new Date(), await person.call(countRatings, asked)]
   expect(
@@ -96,18 +96,18 @@ describe('a rating', () => {
     expect(await rate(body)).toMatchObject({ state: 'GIVEN', order: null })
     expect(await rate(body), 'sent again').toMatchObject({ state: 'GIVEN' })
     expect(await device().refusal(putRating, { ...link, body: { level: 'BAD' } })).toMatchObject({ code: 'WRONG_STATE' })
-    const kept = await place.inside((ctx) => ctx.get(sql<{ row: string }>`select r::text as row from ratings.rating r where id = ${id}`))
+    const kept = await testApp.inside((ctx) => ctx.get(sql<{ row: string }>`select r::text as row from ratings.rating r where id = ${id}`))
     expect(kept.row).not.toContain(link.secret)
     expect(await messagesTo(phone)).toHaveLength(1)
   })
 
   test('is not given on a device of the office, also after signing out, nor on one that does not say which it is', async () => {
     const { link, read } = await served()
-    const gone = await deskAt(place, '已下班', town)
-    await place.inside((ctx) =>
+    const gone = await deskAt(testApp, '已下班', town)
+    await testApp.inside((ctx) =>
       ctx.query(sql`update platform.session set revoked_at = platform.now() where account_id = ${gone.person.accountId}`),
     )
-    for (const holder of [clerk.person, colleague.person, device(gone.person.headers['x-device-id']), place.stranger]) {
+    for (const holder of [clerk.person, colleague.person, device(gone.person.headers['x-device-id']), testApp.stranger]) {
       expect(await holder.call(getRating, link)).toMatchObject({ state: 'NOT_HERE' })
       expect(await holder.refusal(putRating, { ...link, body: { level: 'VERY_GOOD' } })).toMatchObject({ code: 'NOT_ALLOWED' })
     }
@@ -116,22 +116,22 @@ describe('a rating', () => {
   })
 
   test('is not asked of a clerk who gave a number of the office, of whoever has no phone, or for what was withdrawn or is open', async () => {
-    const { sealed } = await place.inside((ctx) =>
+    const { sealed } = await testApp.inside((ctx) =>
       ctx.get(sql<{ sealed: Buffer }>`select phone_sealed as sealed from platform.account where id = ${colleague.person.accountId}`),
     )
-    const before = place.messages.length
-    await atCounter(clerk, somebody(place.house.services.secrets.open(sealed)))
+    const before = testApp.messages.length
+    await atCounter(clerk, somebody(testApp.app.services.secrets.open(sealed)))
     await atCounter(clerk, somebody(''))
     await atCounter(clerk, somebody(undefined, 2000))
     await clerk.take((await atCounter(clerk, somebody(undefined, 2000))).id, 'withdraw')
     await messagesTo('')
-    expect(place.messages.slice(before)).toEqual([])
+    expect(testApp.messages.slice(before)).toEqual([])
   })
 
   test('is given on the applicant’s own phone, by nobody else, and no record says by whom', async () => {
     const [resident, neighbour] = [
-      await place.signIn('MEMBER', '甲村党支部', { name: '李阿香' }),
-      await place.signIn('MEMBER', '甲村党支部'),
+      await testApp.signIn('MEMBER', '甲村党支部', { name: '李阿香' }),
+      await testApp.signIn('MEMBER', '甲村党支部'),
     ]
     const params = { caseId: randomUUID() }
     await resident.call(openMyCase, {
@@ -142,7 +142,7 @@ describe('a rating', () => {
     await resident.call(putMyRating, { params, body: { level: 'VERY_GOOD' } })
     expect(await resident.call(getMyRating, { params })).toMatchObject({ state: 'GIVEN' })
     const who = sql`select account_id from platform.event where type like 'ratings.%' union select account_id from platform.audit where operation like 'ratings.%'`
-    expect(await place.inside((ctx) => ctx.query(who))).toEqual([{ accountId: null }])
+    expect(await testApp.inside((ctx) => ctx.query(who))).toEqual([{ accountId: null }])
   })
 })
 
@@ -217,7 +217,7 @@ describe('savings', () => {
 
   /** The figure of the county in a month, and its cases read three at a time. */
   async function estimate(month: string) {
-    await place.catchUp()
+    await testApp.catchUp()
     const counted = await government.person.call(countSavings, { params, query: { month } })
     let page = await government.person.call(listSavings, { params, query: { month, limit: 3 } })
     const lines = [...page.items]
@@ -225,7 +225,7 @@ describe('savings', () => {
       page = await government.person.call(listSavings, { params, query: { month, limit: 3, cursor: page.next } })
       lines.push(...page.items)
     }
-    const police = await deskAt(place, '公安', county, 'POLICE')
+    const police = await deskAt(testApp, '公安', county, 'POLICE')
     expect((await police.person.call(listSavings, { params: { organisationId: police.organisationId }, query: { month } })).items).toEqual(
       [],
     )
@@ -240,7 +240,7 @@ describe('savings', () => {
     expect(before.costs).toMatchObject([{ cost: { fare: 3000, time: 4000, source: null }, cases: 10, trips: 10, fen: 70_000 }])
 
     const from = addDays(today, 1)
-    const [proposer, superior] = [await place.signIn('ORG_DEPARTMENT', '甲县委'), await place.signIn('ORG_DEPARTMENT', '省委')]
+    const [proposer, superior] = [await testApp.signIn('ORG_DEPARTMENT', '甲县委'), await testApp.signIn('ORG_DEPARTMENT', '省委')]
     const body = {
       ruleId: 'SAVING-TRIP',
       from,
@@ -248,11 +248,11 @@ describe('savings', () => {
       source: '县交通局调查',
       article: null,
     }
-    const laying = { params: { organisationId: place.node('甲县委').id, provisionId: randomUUID() }, body }
-    await agreed(superior, () => proposer.call(putProvision, laying))
+    const laying = { params: { organisationId: testApp.node('甲县委').id, provisionId: randomUUID() }, body }
+    await withApproval(superior, () => proposer.call(putProvision, laying))
     await expect.poll(() => rule('SAVING-TRIP', { on: from, at: '532530' }).source).toBe(body.source)
     setClock(new Date(`${from}T10:00+08:00`))
-    const resident = await place.signIn('MEMBER', '甲村党支部', { name: '盘阿婆' })
+    const resident = await testApp.signIn('MEMBER', '甲村党支部', { name: '盘阿婆' })
     const own = { caseId: randomUUID() }
     await resident.call(openMyCase, {
       params: own,
@@ -270,14 +270,14 @@ describe('savings', () => {
 })
 
 test('one thing in life is rated as a whole and saves by its parts; the bureau that is itself faulted appeals one level up', async () => {
-  const officer = await deskAt(place, '段卫健', county, 'HEALTH')
-  const head = await deskAt(place, '孙局长', county, 'HEALTH', 'AGENCY_HEAD')
-  const resident = await place.signIn('MEMBER', '甲村党支部', { name: '白阿妹' })
+  const officer = await deskAt(testApp, '段卫健', county, 'HEALTH')
+  const head = await deskAt(testApp, '孙局长', county, 'HEALTH', 'AGENCY_HEAD')
+  const resident = await testApp.signIn('MEMBER', '甲村党支部', { name: '白阿妹' })
   const [applicant, params] = [somebody(), { caseId: randomUUID() }]
   const child = { childName: '白小禾', childBorn: today, childSex: 'FEMALE' }
   const answers = { applicant, parts: ['birth-certificate'], ...child, delivery: 'ELECTRONIC' }
   await resident.call(openMyCase, { params, body: { procedure: 'life.birth', version: 1, areaCode: town, answers } })
-  const advance = () => place.catchUp().then(() => doAdded(place.house, 'services.advanceLives'))
+  const advance = () => testApp.catchUp().then(() => runQueuedJobs(testApp.app, 'services.advanceLives'))
   await clerk.take(params.caseId, 'accept')
   await advance()
   const partId = (await resident.call(getMyCase, { params })).parts?.[0]?.id ?? ''
@@ -309,7 +309,7 @@ test('after its time a link rates nothing and is forgotten, unless it follows a 
   await angry.rate({ level: 'BAD' })
   setClock(new Date(`${addDays(today, 32)}T10:00+08:00`))
   expect(await device().refusal(putRating, { ...silent.link, body: { level: 'GOOD' } })).toMatchObject({ code: 'WRONG_STATE' })
-  await doWhole(place.house, 'ratings.forgetLinks')
+  await runJobToEnd(testApp.app, 'ratings.forgetLinks')
   expect(await device().refusal(getRating, silent.link)).toMatchObject({ code: 'NOT_FOUND' })
   expect(await angry.read()).toMatchObject({ state: 'GIVEN', order: { answer: null } })
 })

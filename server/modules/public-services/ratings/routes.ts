@@ -1,6 +1,6 @@
 import * as contract from '#contract/public-services/ratings'
 import { countSavings, listMySavings, listSavings } from '#contract/public-services/savings'
-import { type Context, handle, type Handled, handleWithSecret, type Services, sql } from '#platform'
+import { type Context, handle, type RouteHandler, handleWithSecret, type Services, sql } from '#platform'
 import { count } from './statistics.ts'
 import { hashOfSecret, rate, show } from './rate.ts'
 import { countSaved, listSaved, savingsOf } from './savings.ts'
@@ -23,7 +23,7 @@ async function inOwnCase<T>(ctx: Context, caseId: string, work: (part: Context) 
 
 const mostParts = 50
 
-export const routes = (services: Services): Handled[] => [
+export const routes = (services: Services): RouteHandler[] => [
   handleWithSecret(contract.getRating, services, findByLink, (ctx, { params, device }) => show(ctx, services, params.caseId, device.id)),
   handleWithSecret(contract.putRating, services, findByLink, async (ctx, { params, device, body }) => {
     await rate(ctx, services, params.caseId, device.id, body)

@@ -6,7 +6,7 @@ import { placesWithin } from '#modules/directory/agencies'
 import { isCountedFor, isDepartment } from '#modules/core/cases'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type { countSavings, listSavings } from '#contract/public-services/savings'
-import { type Context, type Counted, isDay, isId, type Node, type RawBuilder, sql, wrong, wrongCursor } from '#platform'
+import { type Context, type Counted, isDay, isId, type Node, type RawBuilder, sql, validationError, invalidCursor } from '#platform'
 import { findProcedure } from '#procedures/definitions'
 import { addMonths, spansOf, versionOf, wordingOf } from '#rules'
 import { type Asked, endedAt, numbersOf, type Place, placeAsked, placesBelow } from './places.ts'
@@ -80,9 +80,9 @@ export async function listSaved(
   { cursor, limit, ...asked }: QueryOf<typeof listSavings>,
 ): Promise<ReturnsOf<typeof listSavings>> {
   const { place, month } = await placeAsked(ctx, node, asked)
-  if (!opens(place)) throw wrong('INVALID', 'query.at', '请先选一个县（市、区）。', 'Choose a county first.')
+  if (!opens(place)) throw validationError('INVALID', 'query.at', '请先选一个县（市、区）。', 'Choose a county first.')
   const [day, id] = cursor?.split('~') ?? []
-  if (cursor !== undefined && !(isDay(day) && isId(id))) throw wrongCursor()
+  if (cursor !== undefined && !(isDay(day) && isId(id))) throw invalidCursor()
   const which = sql`k.received_by in (${placesWithin(place)}) and k.closed_on >= ${`${month}-01`}::date and k.closed_on < ${addMonths(`${month}-01`, 1)}::date
     and ${isDepartment(node) ? isCountedFor(node) : sql`true`} and ${cursor === undefined ? sql`true` : sql`(k.closed_on, k.id) < (${day}::date, ${id}::uuid)`}`
   const lines = await savingsOf(ctx, which, limit + 1)

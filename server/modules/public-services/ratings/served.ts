@@ -1,9 +1,9 @@
 /** A case that can be rated: until when, whose it is, and who had a hand in it. */
 import { findPlaces } from '#modules/directory/agencies'
-import { itsKind, readWhole, type Whole } from '#modules/core/cases'
+import { itsKind, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { type Context, isOneOf, type Node, type RawBuilder, type Services, sql } from '#platform'
 import { isPerson, peopleIn, type Person, timeOf } from '#procedures'
-import { addDays, addMonths, everywhere } from '#rules'
+import { addDays, addMonths, nationalDefault } from '#rules'
 
 export type Keys = Pick<Services, 'secrets'>
 
@@ -20,15 +20,15 @@ export const isRated = sql<boolean>`(k.closed_on is not null and k.about_id is n
 export const seeing = <T>(ctx: Context, record: string, work: (part: Context) => Promise<T>): Promise<T> =>
   ctx.as({ account: null, post: null, purpose: null, language: ctx.caller.language, record }, work)
 
-export const readCase = (ctx: Context, keys: Keys, id: string): Promise<Whole> =>
-  seeing(ctx, id, (part) => readWhole(part, keys, sql`k.id = ${id}`))
+export const readCase = (ctx: Context, keys: Keys, id: string): Promise<CaseDetail> =>
+  seeing(ctx, id, (part) => readCaseDetail(part, keys, sql`k.id = ${id}`))
 
 /** The last day on which any case that ended in this month may be rated, whatever its county has laid down. @param month YYYY-MM */
 export const lastDayOf = (month: string): string =>
-  addDays(addMonths(`${month}-01`, 1), timeOf('RATE-TIMES.rate', { ...everywhere, on: `${month}-01` }).n - 1)
+  addDays(addMonths(`${month}-01`, 1), timeOf('RATE-TIMES.rate', { ...nationalDefault, on: `${month}-01` }).n - 1)
 
 export interface Served {
-  whole: Whole
+  whole: CaseDetail
   /** The last day on which it may be rated. */
   lastDay: string
   applicant: Person | undefined
@@ -39,7 +39,7 @@ export interface Served {
 }
 
 /** @returns undefined where it is not rated, or was erased */
-export async function findServed(ctx: Context, keys: Keys, whole: Whole): Promise<Served | undefined> {
+export async function findServed(ctx: Context, keys: Keys, whole: CaseDetail): Promise<Served | undefined> {
   const { county, id, closedOn, receivedBy, life } = whole
   const rated = await ctx.find(sql`select from cases.case k where k.county = ${county} and k.id = ${id} and ${isRated}`)
   if (rated === undefined || closedOn === null || whole.key === undefined) return undefined

@@ -1,4 +1,6 @@
 import { ratingLevels } from '#contract/public-services/ratings'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
-export const tables: Placement[] = [{ table: 'ratings.rating', placement: 'distributed', by: 'county', values: { level: ratingLevels } }]
+export const tables: TableDefinition[] = [
+  { table: 'ratings.rating', placement: 'distributed', by: 'county', values: { level: ratingLevels } },
+]

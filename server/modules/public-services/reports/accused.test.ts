@@ -6,7 +6,7 @@ import * as cases from '#contract/core/cases'
 import * as office from '#contract/public-services/dispatch'
 import { putPartner } from '#contract/public-services/partners'
 import * as contract from '#contract/public-services/reports'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { chosen, type Desk, deskAt, deskOf, fillOffices } from '../../../test/offices.ts'
@@ -14,11 +14,11 @@ import { city, community, report, township } from '../../../test/reporting.ts'
 
 const nowhere = 'http://127.0.0.1:9'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let centre: Desk, head: Desk, urban: Desk, water: Desk, discipline: Desk, committee: Desk, secretary: Desk, estate: Desk, superior: Desk
 
 beforeAll(async () => {
-  place = await openTestHouse(
+  testApp = await createTestApp(
     [
       { name: '市委', kind: 'LOCAL_COMMITTEE', above: null, county: '532301' },
       { name: '镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '市委', county: '532301', areaCode: township },
@@ -27,25 +27,25 @@ beforeAll(async () => {
     ],
     { webhookOrigins: [nowhere] },
   )
-  await fillOffices(place)
-  centre = await deskAt(place, '起晓燕', city, 'ANY')
-  head = await deskAt(place, '王伟', city, 'ANY', 'AGENCY_HEAD')
-  urban = await deskAt(place, '罗有才', city, 'URBAN')
-  water = await deskAt(place, '高山', city, 'WATER')
-  discipline = await deskAt(place, '高正清', city, 'DISCIPLINE')
+  await fillOffices(testApp)
+  centre = await deskAt(testApp, '起晓燕', city, 'ANY')
+  head = await deskAt(testApp, '王伟', city, 'ANY', 'AGENCY_HEAD')
+  urban = await deskAt(testApp, '罗有才', city, 'URBAN')
+  water = await deskAt(testApp, '高山', city, 'WATER')
+  discipline = await deskAt(testApp, '高正清', city, 'DISCIPLINE')
   const party = async (role: 'COMMITTEE_ADMIN' | 'BRANCH_SECRETARY', at: string, name: string) =>
-    deskOf(await place.signIn(role, at, { name }), place.node(at).id)
+    deskOf(await testApp.signIn(role, at, { name }), testApp.node(at).id)
   superior = await party('COMMITTEE_ADMIN', '市委', '孙国栋')
   committee = await party('COMMITTEE_ADMIN', '镇党委', '起正荣')
   secretary = await party('BRANCH_SECRETARY', '社区党支部', '普秀兰')
   estate = await party('BRANCH_SECRETARY', '物业党支部', '鲁永康')
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const rubbish = { category: 'E0102', ownership: 'PUBLIC', to: 'URBAN' }
 const note = { note: '看过了' }
 const at = ({ organisationId }: Desk, caseId: string) => ({ params: { organisationId, caseId } })
-const send = (what: string, more: Parameters<typeof report>[1] = {}) => report(place.stranger, { what, ...more })
+const send = (what: string, more: Parameters<typeof report>[1] = {}) => report(testApp.stranger, { what, ...more })
 
 /** By either door, and in the list. @param where the office in whose name they ask */
 async function reads({ person }: Desk, caseId: string, where: Desk): Promise<boolean[]> {
@@ -62,7 +62,7 @@ async function assigned(what: string, to = 'URBAN') {
 }
 
 const blow = async (number: string, unit: Desk) =>
-  secretary.open('whistle', { what: '清了又堆', kind: 'HARD', unit: await chosen(place, unit.organisationId), report: number })
+  secretary.open('whistle', { what: '清了又堆', kind: 'HARD', unit: await chosen(testApp, unit.organisationId), report: number })
 
 test('a party superior reads no report by looking down', async () => {
   const { id } = await assigned('垃圾没人收', 'VILLAGE')
@@ -76,7 +76,7 @@ test.each([
   ['only at its end', `我父亲被殴打。${'那天他去要个说法。'.repeat(30)}动手的是王伟`],
 ])('whom it names %s reads it only once a colleague has found that it accuses nobody', async (_how, what) => {
   const { id } = await send(what)
-  const isPublic = async () => (await place.stranger.call(contract.listPublicReports, { query: { area: city } })).items[0]?.id === id
+  const isPublic = async () => (await testApp.stranger.call(contract.listPublicReports, { query: { area: city } })).items[0]?.id === id
   expect([...(await reads(head, id, head)), await isPublic()]).toEqual([false, false, false, false])
   await centre.take(id, 'vouch')
   expect([...(await reads(head, id, head)), await isPublic()]).toEqual([true, true, true, true])
@@ -84,7 +84,7 @@ test.each([
 
 test('a whistle does not hand it to the accused at a co-building unit', async () => {
   const until = addDays(dayOf(new Date()), 20)
-  const served = await chosen(place, secretary.organisationId)
+  const served = await chosen(testApp, secretary.organisationId)
   await secretary.take(await estate.open('co-building', { contact: '物业', community: served, terms: '出水电工', until }), 'agree')
   const [about, other] = [await assigned('鲁永康私吞维修款，垃圾也不清'), await assigned('楼道的灯不亮')]
   for (const { number } of [about, other]) await blow(number, estate)
@@ -101,7 +101,7 @@ test('what she says later accuses nobody before the unit, and whom it may name d
 })
 
 test('her own name hides nobody else’s, and accuses nobody; a number is no name', async () => {
-  await deskAt(place, '12345', city, 'ANY')
+  await deskAt(testApp, '12345', city, 'ANY')
   const isComplaint = async (what: string, name: string) =>
     (await (await send(what, { reporter: { name } })).follow()).category === 'PERSON'
   expect([await isComplaint('起晓燕收了我的钱', '晓燕'), await isComplaint('垃圾没人收。起晓燕', '起晓燕')]).toEqual([true, false])
@@ -126,25 +126,25 @@ test('looking on ends with the whistle and with the place, and a ruling lets nob
   const moved = await assigned('桥头乱倒')
   expect(await opens(secretary, moved.id)).toBe(true)
   await centre.take(moved.id, 'recall', note)
-  await centre.take(moved.id, 'relocate', { station: await chosen(place, agencyId('532301101000')) })
+  await centre.take(moved.id, 'relocate', { station: await chosen(testApp, agencyId('532301101000')) })
   expect(await opens(secretary, moved.id)).toBe(false)
 
-  const [done, housing] = [await assigned('路边乱倒'), await deskAt(place, '张立新', city, 'HOUSING')]
+  const [done, housing] = [await assigned('路边乱倒'), await deskAt(testApp, '张立新', city, 'HOUSING')]
   const refused = await blow(done.number, water)
   await water.take(refused, 'refuse', { reason: '不归我们' })
   await urban.take(done.id, 'fix', note)
-  await committee.take(refused, 'rule', { ruling: '住建去', unit: await chosen(place, housing.organisationId) })
+  await committee.take(refused, 'rule', { ruling: '住建去', unit: await chosen(testApp, housing.organisationId) })
   expect(await opens(housing, done.id)).toBe(false)
 })
 
 test('news of a whistle is no second assignment for the unit’s own system', async () => {
-  const { person, organisationId } = await deskAt(place, '李春华', city, 'URBAN', 'AGENCY_HEAD')
+  const { person, organisationId } = await deskAt(testApp, '李春华', city, 'URBAN', 'AGENCY_HEAD')
   const body = { name: '城管系统', kind: 'DEPARTMENT', webhook: nowhere } as const
   await person.call(putPartner, { params: { agencyId: organisationId, partnerId: randomUUID() }, body })
   const { number } = await assigned('门口乱倒')
-  await place.catchUp()
+  await testApp.catchUp()
   await blow(number, water)
-  await place.catchUp()
-  const sent = await place.inside((ctx) => ctx.query(sql`select type from partners.delivery where subject = ${number} order by type`))
+  await testApp.catchUp()
+  const sent = await testApp.inside((ctx) => ctx.query(sql`select type from partners.delivery where subject = ${number} order by type`))
   expect(sent).toEqual([{ type: 'yigongli.report.assigned' }, { type: 'yigongli.report.moved' }])
 })

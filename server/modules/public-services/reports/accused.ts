@@ -1,7 +1,7 @@
 /** Whom a report speaks of, so that nobody reads what is said against them. Source: 信访工作条例 30. */
 import { agencyId, isStaffed, type Office, officesFor } from '#modules/directory/agencies'
 import { leadsPlace, namesAnybody } from '#modules/core/cases'
-import { type Context, sql, wrong } from '#platform'
+import { type Context, sql, validationError } from '#platform'
 import type { Answers } from '#procedures'
 import { blames, isAboutPerson, mayBeAboutPerson } from '#procedures/reports'
 import { asChosen, isHeld, townshipOf } from './places.ts'
@@ -52,7 +52,7 @@ export async function disciplineFor(ctx: Context, area: string, answers: Answers
     [...people, ...(level === 0 ? ['纪委', '监委', '纪检', '监察'] : [])].some((name) => namesAnybody(answers, name))
   const impartial = offices.filter((each, level) => !isAboutThem(each, level))
   if (impartial.length === 0 && !offices.some(({ id }) => id === ids.at(-1)))
-    throw wrong(
+    throw validationError(
       'NO_OFFICE',
       'body.what',
       '本平台没有可以受理这项反映的纪检监察机关。请拨打12388，向上级纪委监委反映。',

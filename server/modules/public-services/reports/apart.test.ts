@@ -7,34 +7,34 @@ import * as cases from '#contract/core/cases'
 import * as office from '#contract/public-services/dispatch'
 import { putFile } from '#contract/portal/files'
 import * as contract from '#contract/public-services/reports'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { sql } from '#platform'
 import { chosen, type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
-import { doAdded } from '../../../test/passTime.ts'
+import { runQueuedJobs } from '../../../test/passTime.ts'
 import { asReport, city, drawGrid, meToo, photoOf, report, sendFile } from '../../../test/reporting.ts'
 import { tone } from '../../../test/sound.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let centre: Desk, head: Desk, urban: Desk, housing: Desk, discipline: Desk
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await fillOffices(place)
-  centre = await deskAt(place, '起晓燕', city, 'ANY')
-  head = await deskAt(place, '王伟', city, 'ANY', 'AGENCY_HEAD')
-  urban = await deskAt(place, '罗有才', city, 'URBAN')
-  housing = await deskAt(place, '张立新', city, 'HOUSING')
-  discipline = await deskAt(place, '高正清', city, 'DISCIPLINE')
+  testApp = await createTestApp()
+  await fillOffices(testApp)
+  centre = await deskAt(testApp, '起晓燕', city, 'ANY')
+  head = await deskAt(testApp, '王伟', city, 'ANY', 'AGENCY_HEAD')
+  urban = await deskAt(testApp, '罗有才', city, 'URBAN')
+  housing = await deskAt(testApp, '张立新', city, 'HOUSING')
+  discipline = await deskAt(testApp, '高正清', city, 'DISCIPLINE')
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const rubbish = { category: 'E0102', ownership: 'PUBLIC' }
 const note = { note: '看过了' }
 const village = '532530102201'
 const at = ({ organisationId }: Desk, caseId: string) => ({ params: { organisationId, caseId } })
 const read = (desk: Desk, caseId: string) => desk.person.call(office.getReport, at(desk, caseId))
-const send = (what: string, more: Parameters<typeof report>[1] = {}) => report(place.stranger, { what, ...more })
-const photo = async (colour: string) => sendFile(place.stranger, await photoOf(colour).toBuffer())
+const send = (what: string, more: Parameters<typeof report>[1] = {}) => report(testApp.stranger, { what, ...more })
+const photo = async (colour: string) => sendFile(testApp.stranger, await photoOf(colour).toBuffer())
 
 async function joinedTo({ number: original }: { number: string }, what: string) {
   const second = await send(what)
@@ -68,9 +68,9 @@ test('a complaint that is about a thing comes back in the words of the disciplin
 })
 
 test('in another county it is judged anew', async () => {
-  await deskAt(place, '段永平', '532530000000', undefined, 'AGENCY_HEAD')
+  await deskAt(testApp, '段永平', '532530000000', undefined, 'AGENCY_HEAD')
   const mine = await send('段永平家门口乱搭')
-  await centre.take(mine.id, 'relocate', { station: await chosen(place, agencyId(village)) })
+  await centre.take(mine.id, 'relocate', { station: await chosen(testApp, agencyId(village)) })
   expect((await mine.follow()).category).toBe('PERSON')
 })
 
@@ -103,7 +103,7 @@ test('whoever reports himself first reads nothing of the neighbour, and does not
   expect((await read(centre, his.id)).row.state).toBe('CHECK')
   await hers.withdraw()
   expect(JSON.stringify(await read(centre, his.id))).not.toContain('阳台')
-  expect(await place.inside((ctx) => ctx.query(sql`select from platform.file where id = ${fileId}`))).toEqual([])
+  expect(await testApp.inside((ctx) => ctx.query(sql`select from platform.file where id = ${fileId}`))).toEqual([])
 })
 
 test('what was joined wrongly is taken apart by whoever reported it, once however often she presses', async () => {
@@ -124,14 +124,14 @@ test('what she has said since goes with her, whether she leaves or the other rep
     const fileId = await photo(leaves === 'she' ? 'navy' : 'gold')
     await hers.say({ step: 'object', note: '从阳台看得到', fileIds: [fileId] })
     if (leaves === 'she') await hers.say({ step: 'apart' })
-    else await centre.take(his.id, 'relocate', { station: await chosen(place, agencyId(village)) })
+    else await centre.take(his.id, 'relocate', { station: await chosen(testApp, agencyId(village)) })
     expect(await hers.follow()).toMatchObject({ what: '西头\n从阳台看得到', before: [{ fileId }] })
     expect(JSON.stringify([await centre.person.call(cases.getCase, at(centre, his.id)), await his.follow()])).not.toContain('阳台')
     await hers.withdraw()
-    expect(await place.inside((ctx) => ctx.query(sql`select from platform.file where id = ${fileId}`))).toEqual([])
+    expect(await testApp.inside((ctx) => ctx.query(sql`select from platform.file where id = ${fileId}`))).toEqual([])
   }
   const first = await send('南头')
-  const [heir, other] = [await joinedTo(first, '北头'), await meToo(place.stranger, first.id)]
+  const [heir, other] = [await joinedTo(first, '北头'), await meToo(testApp.stranger, first.id)]
   await first.withdraw()
   await heir.say({ step: 'apart' })
   await centre.take(first.id, 'dispatch', rubbish)
@@ -145,7 +145,7 @@ test('withdrawing while the centre joins it to another is never told that nothin
     const mine = await send('重复的')
     const [, { status }] = await Promise.all([
       centre.take(mine.id, 'duplicate', { original }).catch(() => {}),
-      place.stranger.ask(contract.withdrawReport, mine.token),
+      testApp.stranger.ask(contract.withdrawReport, mine.token),
     ])
     expect([200, 409]).toContain(status)
   }
@@ -167,23 +167,23 @@ test('who reported is not opened once it is erased, and erasing leaves a worker�
   }
   await head.person.call(cases.eraseCase, { ...at(head, mine.id), purpose: '删除' })
   expect((await centre.person.refusal(office.unsealReporter, { ...at(centre, mine.id), purpose: '核实' })).detail).toContain('已经删除')
-  expect((await place.stranger.ask(contract.getFollowedFile, { ...other.token, params: { ...other.token.params, fileId } })).status).toBe(
+  expect((await testApp.stranger.ask(contract.getFollowedFile, { ...other.token, params: { ...other.token.params, fileId } })).status).toBe(
     200,
   )
 })
 
 test('a grid draws nothing of another county to itself, and no spot outside a community is shown in it', async () => {
   const spot = [101.52137, 25.05311] as const
-  const placed = async () => (await place.stranger.call(contract.getSurroundings, { body: { spot } })).area?.name
-  await drawGrid(place)
+  const placed = async () => (await testApp.stranger.call(contract.getSurroundings, { body: { spot } })).area?.name
+  await drawGrid(testApp)
   expect(await placed()).toBe('彝人古镇社区')
   const unplaced = asReport({ what: '有人受贿', areaCode: undefined, spot })
-  expect((await place.stranger.refusal(contract.putReport, unplaced)).fields[0]?.path).toBe('body.areaCode')
-  await expect(drawGrid(place, village, '98,22 106,22 106,29')).rejects.toThrow('body.answers.outline')
-  await drawGrid(place, village, '101.521,25.053 101.522,25.053 101.521,25.054')
+  expect((await testApp.stranger.refusal(contract.putReport, unplaced)).fields[0]?.path).toBe('body.areaCode')
+  await expect(drawGrid(testApp, village, '98,22 106,22 106,29')).rejects.toThrow('body.answers.outline')
+  await drawGrid(testApp, village, '101.521,25.053 101.522,25.053 101.521,25.054')
   expect(await placed()).toBeUndefined()
   const [inside, outside] = [await send('垃圾', { spot }), await send('垃圾', { spot: [103.15137, 22.62219] })]
-  const { items } = await place.stranger.call(contract.listPublicReports, { query: { area: city, limit: 2 } })
+  const { items } = await testApp.stranger.call(contract.listPublicReports, { query: { area: city, limit: 2 } })
   expect(items).toMatchObject([
     { id: outside.id, spot: null },
     { id: inside.id, spot: [101.522, 25.054] },
@@ -193,7 +193,7 @@ test('a grid draws nothing of another county to itself, and no spot outside a co
 test('a village is named from its sixth report on, and none appears the moment it is sent', async () => {
   const area = '532301102203'
   const shown = async () =>
-    (await place.stranger.call(contract.listPublicReports, { query: { area } })).items.map(({ areaName }) => areaName)
+    (await testApp.stranger.call(contract.listPublicReports, { query: { area } })).items.map(({ areaName }) => areaName)
   for (let n = 0; n < 6; n += 1) {
     const { id } = await send('垃圾', { areaCode: area })
     expect(await shown()).toHaveLength(n)
@@ -204,27 +204,29 @@ test('a village is named from its sixth report on, and none appears the moment i
 
 test('a message holds nothing that its sender chose, its link opens the report, and all who joined get one', async () => {
   const token = { params: { tokenId: randomUUID() }, secret: 'TEL-13800138000-REFUND-500' }
-  await place.stranger.call(contract.putReport, asReport({ reporter: { phone: '19800000009' } }, token))
-  await expect.poll(() => place.messages).toHaveLength(1)
-  const [, secret = ''] = place.messages[0]?.text.split('#') ?? []
+  await testApp.stranger.call(contract.putReport, asReport({ reporter: { phone: '19800000009' } }, token))
+  await expect.poll(() => testApp.messages).toHaveLength(1)
+  const [, secret = ''] = testApp.messages[0]?.text.split('#') ?? []
   expect(secret).not.toContain('REFUND')
-  const { id } = await place.stranger.call(contract.followReport, { ...token, secret })
-  for (let n = 0; n < 201; n += 1) await meToo(place.stranger, id, `${19_810_000_000 + n}`)
+  const { id } = await testApp.stranger.call(contract.followReport, { ...token, secret })
+  for (let n = 0; n < 201; n += 1) await meToo(testApp.stranger, id, `${19_810_000_000 + n}`)
   await centre.take(id, 'dispatch', rubbish)
-  await doAdded(place.house, 'reports.tellHolders')
+  await runQueuedJobs(testApp.app, 'reports.tellHolders')
   const written = sql<{ count: number }>`select count(*)::int from platform.outgoing`
-  await expect.poll(async () => (await place.inside((ctx) => ctx.get(written))).count + place.messages.length).toBeGreaterThanOrEqual(404)
+  await expect
+    .poll(async () => (await testApp.inside((ctx) => ctx.get(written))).count + testApp.messages.length)
+    .toBeGreaterThanOrEqual(404)
 })
 
 test('one voice note, no huge picture, and the same photos again are one report', async () => {
-  const voice = () => sendFile(place.stranger, tone(8000))
+  const voice = () => sendFile(testApp.stranger, tone(8000))
   const spoken = await send('', { fileIds: [await voice()], helped: true })
   expect(await read(centre, spoken.id)).toMatchObject({ row: { source: 'HELPED' }, story: { before: [{ name: '录音' }] } })
   await expect(send('两段', { fileIds: [await voice(), await voice()] })).rejects.toThrow('一段录音')
   const huge = await sharp({ create: { width: 2100, height: 2100, channels: 3, background: 'red' } })
     .png()
     .toBuffer()
-  await expect(sendFile(place.stranger, huge)).rejects.toThrow('图片太大')
+  await expect(sendFile(testApp.stranger, huge)).rejects.toThrow('图片太大')
   const numberOf = async (...colours: string[]) => (await send('两张', { fileIds: await Promise.all(colours.map(photo)) })).number
   const first = await numberOf('red', 'blue')
   expect([await numberOf('blue', 'red'), await numberOf('red', 'green')].map((number) => number === first)).toEqual([true, false])

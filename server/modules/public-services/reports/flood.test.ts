@@ -4,22 +4,22 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { listNotifications } from '#contract/portal/notifications'
 import { getSurroundings, putReport } from '#contract/public-services/reports'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { openPool, sql, transact } from '#platform'
 import { fillOffices } from '../../../test/offices.ts'
 import { asReport, community, meToo, report } from '../../../test/reporting.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await fillOffices(place)
+  testApp = await createTestApp()
+  await fillOffices(testApp)
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 /** Whoever needs this table stands still. @returns `waiting` counts them, `pausing` reports that stand still of their own will */
 async function lock(table: string, mode = 'access exclusive') {
-  const pool = openPool(place.url, 'owner', 2)
+  const pool = openPool(testApp.url, 'owner', 2)
   const held = await pool.connect()
   await held.query(`begin; lock ${table} in ${mode} mode`)
   let opened: Promise<void> | undefined
@@ -35,7 +35,7 @@ async function lock(table: string, mode = 'access exclusive') {
 
 /** A report that would be refused as broken, if it were read. */
 const unreadable = (remoteAddress: string, headers: Record<string, string> = {}) =>
-  place.house.app.inject({
+  testApp.app.http.inject({
     method: 'PUT',
     url: `/api/report-tokens/${randomUUID()}`,
     remoteAddress,
@@ -45,7 +45,8 @@ const unreadable = (remoteAddress: string, headers: Record<string, string> = {})
 
 test('who finds the line full is asked to come back unread, and all who waited are served', async () => {
   const tokens = await lock('reports.token')
-  const send = (count: number, more = {}) => Array.from({ length: count }, () => place.stranger.ask(putReport, { ...asReport(), ...more }))
+  const send = (count: number, more = {}) =>
+    Array.from({ length: count }, () => testApp.stranger.ask(putReport, { ...asReport(), ...more }))
   const statusOf = async (from: string, headers = {}) => (await unreadable(from, headers)).statusCode
   const [one, other] = ['198.51.100.1', '198.51.100.2']
 
@@ -69,7 +70,7 @@ test('who finds the line full is asked to come back unread, and all who waited a
     [503, 'keep-alive'],
     [503, 'close'],
   ])
-  const metrics = await place.house.app.inject({ url: '/metrics', headers: { authorization: 'Bearer the operator of this test' } })
+  const metrics = await testApp.app.http.inject({ url: '/metrics', headers: { authorization: 'Bearer the operator of this test' } })
   expect(metrics.body, 'the operator sees it').toContain(`operation="${putReport.id}",status="5xx"`)
 
   await tokens.open()
@@ -78,7 +79,7 @@ test('who finds the line full is asked to come back unread, and all who waited a
 
 /** Begins the stranger's request, and lets it go on once a member's has come and stands still. */
 async function besideMember<T>(ask: () => Promise<T>, mode?: string) {
-  const member = await place.signIn('MEMBER', '甲村党支部')
+  const member = await testApp.signIn('MEMBER', '甲村党支部')
   const [reports, notifications] = [await lock('reports.report', mode), await lock('platform.notification')]
   // So that nobody's patience ends.
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
@@ -96,8 +97,8 @@ async function until(count: () => Promise<number>): Promise<void> {
 }
 
 test.each([
-  ['a report', () => place.stranger.ask(putReport, asReport())],
-  ['the question what is near', () => place.stranger.ask(getSurroundings, { body: { areaCode: community } })],
+  ['a report', () => testApp.stranger.ask(putReport, asReport())],
+  ['the question what is near', () => testApp.stranger.ask(getSurroundings, { body: { areaCode: community } })],
 ])('%s pauses while a member is being answered, and goes on afterwards', async (_what, ask) => {
   const { stranger, pausing, answerMember } = await besideMember(ask)
   await until(pausing)
@@ -106,8 +107,8 @@ test.each([
 
 // Was: it kept the report locked while it waited for the officer, who waited for the lock.
 test('“me too” does not pause once it holds the report', async () => {
-  const { id, number } = await report(place.stranger)
-  const { stranger, answerMember } = await besideMember(() => meToo(place.stranger, id), 'share')
+  const { id, number } = await report(testApp.stranger)
+  const { stranger, answerMember } = await besideMember(() => meToo(testApp.stranger, id), 'share')
   expect((await stranger).number).toBe(number)
   await answerMember()
 })

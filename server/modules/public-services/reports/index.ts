@@ -1,5 +1,5 @@
 /** Reports 随手拍: what residents see and send, from the photo to their last word. Each is a case; this module knows its place, its unit and its tokens. */
-import { consequences } from '#modules/core/cases'
+import { stepHooks } from '#modules/core/cases'
 import type { Module } from '#platform'
 import { forgetOld, forgetUnused, tellHolders } from './jobs.ts'
 import { measures } from './measures.ts'
@@ -31,9 +31,9 @@ export const reports: Module = {
   tasks: toUnseal,
   measures,
   provides() {
-    consequences.set('report', ofReports)
-    consequences.set('whistle', ofWhistles)
-    consequences.set('complaint', ofComplaints)
+    stepHooks.set('report', ofReports)
+    stepHooks.set('whistle', ofWhistles)
+    stepHooks.set('complaint', ofComplaints)
   },
   jobs: (services) => [tellHolders(services), forgetOld, forgetUnused],
   seed,

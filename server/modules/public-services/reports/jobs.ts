@@ -1,7 +1,7 @@
 /** A message at each step for whoever left a telephone, and forgetting what is no longer needed. */
-import type { Whole } from '#modules/core/cases'
+import type { CaseDetail } from '#modules/core/cases'
 import { smsContent } from '#contract/administration/smsTemplates'
-import { addJob, attempt, type Context, DomainError, forgetFiles, type Job, type Services, sql, strangers } from '#platform'
+import { addJob, rateLimit, type Context, DomainError, deleteFiles, type Job, type Services, sql, anonymousOwner } from '#platform'
 import { stateOf } from '#procedures'
 import { linkSecret, type NewToken, openReporter } from './tokens.ts'
 
@@ -19,7 +19,7 @@ async function sendMessage(
   content: Parameters<Services['outgoing']['write']>[3],
 ): Promise<void> {
   try {
-    await attempt(ctx, 'report message', secrets.passing(kind, phone), mostADay, daySeconds)
+    await rateLimit(ctx, 'report message', secrets.passing(kind, phone), mostADay, daySeconds)
   } catch (error) {
     if (error instanceof DomainError) return
     throw error
@@ -43,7 +43,7 @@ export async function sendLink(
 }
 
 /** Nobody waits for messages. They hold no word that anybody typed, and of a complaint not even where it stands: others may read a telephone. */
-export async function tellLater(ctx: Context, { id, number, defined, life }: Whole, [first]: Whole['rows']): Promise<void> {
+export async function tellLater(ctx: Context, { id, number, defined, life }: CaseDetail, [first]: CaseDetail['rows']): Promise<void> {
   if (first === undefined) return
   const holders = await ctx.query(sql<{ id: string }>`
     select id from reports.token where case_id = ${id} and is_told and (${first.side !== 'reporter'} or part = 'JOINED')`)
@@ -96,5 +96,5 @@ export const forgetOld: Job = {
 export const forgetUnused: Job = {
   name: 'reports.forgetUnused',
   cron: '40 * * * *',
-  work: (ctx) => forgetFiles(ctx, sql`account_id = ${strangers} and created_at < ${ctx.now}::timestamptz - interval '1 hour'`),
+  work: (ctx) => deleteFiles(ctx, sql`account_id = ${anonymousOwner} and created_at < ${ctx.now}::timestamptz - interval '1 hour'`),
 }

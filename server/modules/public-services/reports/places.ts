@@ -11,7 +11,7 @@ import {
 } from '#modules/directory/agencies'
 import { leadsPlace } from '#modules/core/cases'
 import { isAgency } from '#contract/roles'
-import { type Context, type Node, type RawBuilder, sql, wrong } from '#platform'
+import { type Context, type Node, type RawBuilder, sql, validationError } from '#platform'
 import type { Chosen, Spot } from '#procedures'
 import type { Unit } from '#procedures/reports'
 import { findGrid } from '#modules/directory/registers'
@@ -28,7 +28,7 @@ export const townshipOf = (area: string): string => `${area.slice(0, 9)}000`
 export const isCommunity = (area: string): boolean => /^\d{9}(?!000)[01]/.test(area)
 
 const spotOutside = (served: string) =>
-  wrong(
+  validationError(
     'INVALID',
     'body.spot',
     `该位置不在本平台的服务范围（${served}）内。请重新选择地点；其他地区的问题请拨打当地12345。`,
@@ -105,7 +105,7 @@ export async function officeOf(ctx: Context, area: string, unit: Unit): Promise<
     const committee = isVacantPlace ? await findCommittee(ctx, unit === 'VILLAGE' ? area : townshipOf(area)) : undefined
     return committee ?? (await findStandIn(ctx, office)) ?? office
   }
-  throw wrong(
+  throw validationError(
     'NO_OFFICE',
     'body.answers.to',
     '还不知道是哪个村（社区）。请先更正地点，或交给乡镇。',

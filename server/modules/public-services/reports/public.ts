@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import { agencyId, findPlaces, successorOf } from '#modules/directory/agencies'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/reports'
-import { type Context, isId, pageBy, type RawBuilder, sql, wrongCursor } from '#platform'
+import { type Context, isId, pageBy, type RawBuilder, sql, invalidCursor } from '#platform'
 import { metresBetween } from '#procedures'
 import { findGrid } from '#modules/directory/registers'
 import { bookOf } from './routingRules.ts'
@@ -45,7 +45,7 @@ export async function listPublic(
   ctx: Context,
   { area, category, open, cursor, limit }: QueryOf<typeof contract.listPublicReports>,
 ): Promise<ReturnsOf<typeof contract.listPublicReports>> {
-  if (cursor !== undefined && !isId(cursor)) throw wrongCursor()
+  if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
   const which = [
     isShownIn(area),
     ...(category === undefined ? [] : [sql`r.category = ${category}`]),

@@ -1,6 +1,6 @@
 /** A report that goes on as another case: in another county, as a complaint or back from one, or by itself again after it was joined to another. */
-import { eraseCase, readWhole, type Whole } from '#modules/core/cases'
-import { cannot, type Context, sql, type Services } from '#platform'
+import { eraseCase, readCaseDetail, type CaseDetail } from '#modules/core/cases'
+import { domainError, type Context, sql, type Services } from '#platform'
 import { filesIn } from '#procedures'
 import { propose, withoutNumbers } from '#procedures/reports'
 import { openAnew } from './submit.ts'
@@ -12,10 +12,15 @@ import { type Keys, seeing, type Token } from './tokens.ts'
 const areaAt = async (ctx: Context, areaCode: string): Promise<Area> => (await findArea(ctx, { areaCode })) ?? { code: areaCode, name: '' }
 
 /** Its words stand in another case now, and its files stay for that one. */
-const eraseMoved = (ctx: Context, keys: Keys, { county, id }: Whole) => eraseCase(ctx, keys, { county, id, procedure: 'report', rows: [] })
+const eraseMoved = (ctx: Context, keys: Keys, { county, id }: CaseDetail) =>
+  eraseCase(ctx, keys, { county, id, procedure: 'report', rows: [] })
 
 /** What somebody has said in the report that theirs was joined to leaves it with them. @returns those entries, as if said in their own */
-export async function takeBack(ctx: Context, { county, id, rows }: Whole, { ownCaseId }: Pick<Token, 'ownCaseId'>): Promise<Whole['rows']> {
+export async function takeBack(
+  ctx: Context,
+  { county, id, rows }: CaseDetail,
+  { ownCaseId }: Pick<Token, 'ownCaseId'>,
+): Promise<CaseDetail['rows']> {
   const said = rows.filter(({ answers }) => ownCaseId && answers['other'] === ownCaseId)
   if (said.length === 0) return []
   const fileIds = said.flatMap(({ answers }) => filesIn(answers).map(({ fileId }) => fileId))
@@ -35,14 +40,14 @@ export const findHeir = async (ctx: Context, caseId: string): Promise<boolean> =
   undefined
 
 /** Whoever's own report was joined to another has it back, with all they have said since. */
-export async function setApart(ctx: Context, keys: Services, joined: Whole, token: Token): Promise<void> {
+export async function setApart(ctx: Context, keys: Services, joined: CaseDetail, token: Token): Promise<void> {
   const { id, ownCaseId } = token
   if (!ownCaseId) return
   const since = await takeBack(ctx, joined, token)
   await ctx.query(sql`update reports.report set others = greatest(0, others - 1) where id = ${joined.id}`)
   await ctx.query(sql`update reports.token set part = 'REPORTED', own_case_id = null where id = ${id}`)
   await seeing(ctx, ownCaseId, async (part) => {
-    const own = await readWhole(part, keys, sql`k.id = ${ownCaseId}`)
+    const own = await readCaseDetail(part, keys, sql`k.id = ${ownCaseId}`)
     const { areaCode, spot, source, category } = await rowOf(part, own)
     const told = toldIn({ rows: [...own.rows, ...since] })
     await openAnew(part, keys, await areaAt(part, areaCode), { ...told, category }, sql`id = ${id}`, { spot, source })
@@ -52,7 +57,7 @@ export async function setApart(ctx: Context, keys: Services, joined: Whole, toke
 }
 
 /** Reports that were joined to it stay where their reporters put them. @param area in another county; absent: it becomes a complaint where it is */
-export async function sendOn(ctx: Context, keys: Services, whole: Whole, area?: Area): Promise<void> {
+export async function sendOn(ctx: Context, keys: Services, whole: CaseDetail, area?: Area): Promise<void> {
   const { county, id } = whole
   // The heir last: the next one is then somebody who stays.
   const joined = sql<Token>`select * from reports.token where case_id = ${id} and own_case_id is not null order by part = 'INHERITED'`
@@ -68,9 +73,9 @@ export async function sendOn(ctx: Context, keys: Services, whole: Whole, area?: 
 }
 
 /** The discipline office has found a thing in a complaint, and said it in words of its own. @throws DomainError WRONG_STATE the second time */
-export async function sendBack(ctx: Context, keys: Services, whole: Whole): Promise<void> {
+export async function sendBack(ctx: Context, keys: Services, whole: CaseDetail): Promise<void> {
   if (await ctx.find(sql`select from reports.token where case_id = ${whole.id} and was_complaint`))
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '这件已经转回过受理中心一次，不能再转。请受理，或告知反映人该找谁。',
       'It has been passed to the centre before. Accept it, or tell them where to go.',

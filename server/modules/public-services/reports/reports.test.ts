@@ -1,47 +1,47 @@
 /** Given the centre of 楚雄市 and its units: every way a report can go, and what is counted of it. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { agencyId } from '#modules/directory/agencies'
-import type { Whole } from '#modules/core/cases'
+import type { CaseDetail } from '#modules/core/cases'
 import { takeStep } from '#contract/core/cases'
 import * as office from '#contract/public-services/dispatch'
 import type { QueryIn } from '#contract/operation'
 import * as contract from '#contract/public-services/reports'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { setClock, sql } from '#platform'
 import { termOf, usualBook } from '#procedures/reports'
 import { addDays, dayOf } from '#rules'
 import { chosen, type Desk, deskAt, deskOf, fillOffices } from '../../../test/offices.ts'
-import { doWhole } from '../../../test/passTime.ts'
+import { runJobToEnd } from '../../../test/passTime.ts'
 import { asReport, city, community, meToo, photoOf, report, sendFile, township } from '../../../test/reporting.ts'
 import { ofReports } from './steps.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let centre: Desk, head: Desk, urban: Desk, housing: Desk, water: Desk, committee: Desk, secretary: Desk
 
 beforeAll(async () => {
-  place = await openTestHouse([
+  testApp = await createTestApp([
     { name: '省委', kind: 'LOCAL_COMMITTEE', above: null, county: '530000' },
     { name: '镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '省委', county: '532301' },
     { name: '社区党支部', kind: 'BRANCH', above: '镇党委', county: '532301' },
   ])
-  await fillOffices(place)
+  await fillOffices(testApp)
   for (const [name, area] of [
     ['镇党委', township],
     ['社区党支部', community],
   ] as const)
-    await place.inside((ctx) =>
-      ctx.query(sql`update organisations.organisation set sector = 'COMMUNITY', area_code = ${area} where id = ${place.node(name).id}`),
+    await testApp.inside((ctx) =>
+      ctx.query(sql`update organisations.organisation set sector = 'COMMUNITY', area_code = ${area} where id = ${testApp.node(name).id}`),
     )
-  centre = await deskAt(place, '起晓燕', city, 'ANY')
-  head = await deskAt(place, '李春华', city, 'ANY', 'AGENCY_HEAD')
-  urban = await deskAt(place, '罗有才', city, 'URBAN')
-  housing = await deskAt(place, '张立新', city, 'HOUSING')
-  water = await deskAt(place, '水务员', city, 'WATER')
-  committee = deskOf(await place.signIn('COMMITTEE_ADMIN', '镇党委'), place.node('镇党委').id)
-  secretary = deskOf(await place.signIn('BRANCH_SECRETARY', '社区党支部'), place.node('社区党支部').id)
+  centre = await deskAt(testApp, '起晓燕', city, 'ANY')
+  head = await deskAt(testApp, '李春华', city, 'ANY', 'AGENCY_HEAD')
+  urban = await deskAt(testApp, '罗有才', city, 'URBAN')
+  housing = await deskAt(testApp, '张立新', city, 'HOUSING')
+  water = await deskAt(testApp, '水务员', city, 'WATER')
+  committee = deskOf(await testApp.signIn('COMMITTEE_ADMIN', '镇党委'), testApp.node('镇党委').id)
+  secretary = deskOf(await testApp.signIn('BRANCH_SECRETARY', '社区党支部'), testApp.node('社区党支部').id)
 })
 afterEach(() => setClock(process.env['CLOCK']))
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const rubbish = { category: 'E0102', ownership: 'PUBLIC' }
 const note = { note: '看过了' }
@@ -53,7 +53,7 @@ const read = (caseId: string) => centre.person.call(office.getReport, { params: 
 const later = (hours: number) => setClock(new Date(Date.now() + hours * 3_600_000))
 
 async function assigned(more: Parameters<typeof report>[1] = {}, judged: object = {}) {
-  const mine = await report(place.stranger, more)
+  const mine = await report(testApp.stranger, more)
   await centre.take(mine.id, 'dispatch', { ...rubbish, ...judged })
   return mine
 }
@@ -65,7 +65,7 @@ async function endOf(caseId: string): Promise<string> {
 }
 
 test('wrong unit, right unit, not solved, and solved: each finds it waiting, and the clock begins again once', async () => {
-  const mine = await report(place.stranger)
+  const mine = await report(testApp.stranger)
   expect(await centre.waiting()).toEqual(['随手拍：已收到，待派单'])
   expect(await listed(centre)).toMatchObject([{ category: 'E0102', proposed: 'URBAN' }])
   await centre.take(mine.id, 'dispatch', { ...rubbish, ownership: 'ESTATE' })
@@ -114,16 +114,16 @@ test('after 24 hours it is theirs; what is late comes to the centre and goes no 
   later(25)
   expect(await housing.refused(id, 'notOurs', { ...note, to: 'URBAN' })).toContain('24小时')
   expect(await housing.refused(id, 'doubt', note)).toContain('已经超时')
-  await doWhole(place.house, 'cases.keepMinutes')
+  await runJobToEnd(testApp.app, 'cases.keepMinutes')
   expect([await ids(centre), await ids(housing, { view: 'late' })]).toEqual([expect.arrayContaining([id]), [id]])
   expect((await follow()).late).toBe(true)
   later(48)
-  await doWhole(place.house, 'cases.keepTime')
-  expect(await (await deskAt(place, '市长', city, undefined, 'AGENCY_HEAD')).waiting()).toEqual([])
+  await runJobToEnd(testApp.app, 'cases.keepTime')
+  expect(await (await deskAt(testApp, '市长', city, undefined, 'AGENCY_HEAD')).waiting()).toEqual([])
 })
 
 test('closing is typed, and silence is neither solved nor satisfied', async () => {
-  const [silent, invalid, foreign] = [await assigned(), await report(place.stranger), await report(place.stranger)]
+  const [silent, invalid, foreign] = [await assigned(), await report(testApp.stranger), await report(testApp.stranger)]
   const until = (days: number) => ({ ...note, until: addDays(dayOf(new Date()), days) })
   for (const days of [-1, 400]) expect(await urban.refused(silent.id, 'postpone', until(days))).toBe('body.answers.until')
   await urban.take(silent.id, 'postpone', until(10))
@@ -135,14 +135,14 @@ test('closing is typed, and silence is neither solved nor satisfied', async () =
   expect((await foreign.follow()).said?.note.zh).toContain('请找：供电局 95598')
   const month = dayOf(new Date()).slice(0, 7)
   later(20 * 24)
-  await doWhole(place.house, 'cases.keepTime')
+  await runJobToEnd(testApp.app, 'cases.keepTime')
   expect([await endOf(silent.id), await endOf(invalid.id)]).toEqual(['UNCONFIRMED', 'INVALID'])
   expect(await ids(centre, { view: 'silent', month })).toEqual([silent.id])
   for (const view of ['solved', 'satisfied'] as const) expect(await ids(centre, { view, month })).not.toContain(silent.id)
 })
 
 test('sent twice at once it is one report; the same photo again joins it; a duplicate follows the first', async () => {
-  const { stranger } = place
+  const { stranger } = testApp
   const photo = await photoOf('red').toBuffer()
   const sent = asReport({ fileIds: [await sendFile(stranger, photo)] })
   const [first, again] = await Promise.all([stranger.call(contract.putReport, sent), stranger.call(contract.putReport, sent)])
@@ -163,7 +163,7 @@ test('what is withdrawn is erased, unless others wait for it: then the first of 
   const [alone, shared] = [await assigned({ what: '撤回的KTV垃圾' }), await assigned()]
   for (const q of ['撤回的', '回的 撤回', '撤 回的', '撤', 'ktv']) expect(await ids(centre, { view: 'all', q })).toEqual([alone.id])
   expect(await ids(centre, { view: 'all', q: alone.number.slice(-4) })).toContain(alone.id)
-  const neighbour = await meToo(place.stranger, shared.id)
+  const neighbour = await meToo(testApp.stranger, shared.id)
   expect([await alone.withdraw(), await shared.withdraw()]).toEqual([{ erased: true }, { erased: false }])
   expect(await read(alone.id)).toMatchObject({ row: { state: 'WITHDRAWN', words: '' }, story: { what: '' } })
   await expect(shared.follow()).rejects.toThrow('NOT_FOUND')
@@ -174,15 +174,17 @@ test('what is withdrawn is erased, unless others wait for it: then the first of 
 })
 
 test('a wrong place is corrected, also into another county, and the token goes along', async () => {
-  const fileId = await sendFile(place.stranger, await photoOf('blue').toBuffer())
-  const mine = await report(place.stranger, { areaCode: township, fileIds: [fileId] })
+  const fileId = await sendFile(testApp.stranger, await photoOf('blue').toBuffer())
+  const mine = await report(testApp.stranger, { areaCode: township, fileIds: [fileId] })
   expect(await centre.refused(mine.id, 'dispatch', { ...rubbish, to: 'VILLAGE' })).toBe('body.answers.to')
-  await centre.take(mine.id, 'relocate', { station: await chosen(place, agencyId(community)) })
+  await centre.take(mine.id, 'relocate', { station: await chosen(testApp, agencyId(community)) })
   expect((await mine.follow()).areaName).toBe('彝人古镇社区')
-  await centre.take(mine.id, 'relocate', { station: await chosen(place, agencyId('532530102201')) })
+  await centre.take(mine.id, 'relocate', { station: await chosen(testApp, agencyId('532530102201')) })
   expect(await mine.follow()).toMatchObject({ areaName: '金水河村', what: '垃圾没人收', isOpen: true })
-  expect((await place.stranger.ask(contract.getFollowedFile, { ...mine.token, params: { ...mine.token.params, fileId } })).status).toBe(200)
-  expect(await (await deskAt(place, '金平派单员', '532530000000', 'ANY')).waiting()).toEqual(['随手拍：已收到，待派单'])
+  expect((await testApp.stranger.ask(contract.getFollowedFile, { ...mine.token, params: { ...mine.token.params, fileId } })).status).toBe(
+    200,
+  )
+  expect(await (await deskAt(testApp, '金平派单员', '532530000000', 'ANY')).waiting()).toEqual(['随手拍：已收到，待派单'])
 })
 
 test('the third time at one place the community has one topic', async () => {
@@ -209,7 +211,7 @@ test('a book is tried on past reports before it holds; what is open keeps its ti
   expect((await head.person.refusal(office.putBook, sent(true, { routes: [{ ...down, category: 'E0101' }] }))).detail).toContain('负面清单')
   const { tried, rightBefore, rightAfter } = await head.person.call(office.putBook, sent(true))
   expect([tried > 5, rightBefore, rightAfter]).toEqual([true, tried - 1, 0])
-  const { id } = await report(place.stranger)
+  const { id } = await report(testApp.stranger)
   expect((await read(id)).row.proposed).toBe('URBAN')
   await head.person.call(office.putBook, sent(false))
   expect((await head.person.refusal(office.putBook, sent(false, { barred: [] }))).code).toBe('STALE_VERSION')
@@ -217,7 +219,7 @@ test('a book is tried on past reports before it holds; what is open keeps its ti
   expect(await centre.refused(id, 'dispatch', { ...rubbish, category: 'E0101', to: 'VILLAGE' })).toBe('body.answers.to')
   await housing.take(open.id, 'tell', note)
   expect((await read(open.id)).row).toMatchObject({ dueAt, category: 'C0102' })
-  expect((await (await report(place.stranger, { category: 'C0102' })).follow()).category).toBe('E0699')
+  expect((await (await report(testApp.stranger, { category: 'C0102' })).follow()).category).toBe('E0699')
 })
 
 test('each number opens as many reports as it says, and pages leave none out', async () => {
@@ -228,7 +230,7 @@ test('each number opens as many reports as it says, and pages leave none out', a
       { name: { zh: '东瓜镇' }, counts: { solved: 1, judged: 1, satisfied: 1, rated: 1, reopened: 1, repeated: 3 } },
     ])
   }
-  const province = deskOf(await place.signIn('COMMITTEE_ADMIN', '省委'), place.node('省委').id)
+  const province = deskOf(await testApp.signIn('COMMITTEE_ADMIN', '省委'), testApp.node('省委').id)
   expect(await province.person.call(office.countReports, { params: at(province) })).toMatchObject({
     areas: [{ name: { zh: '楚雄州' }, counts: { solved: 1 } }, { name: { zh: '红河州' } }],
     opens: false,
@@ -253,7 +255,7 @@ test('“not solved” stays in the rates, wherever the centre sends it afterwar
 })
 
 test('a community reads what the centre has accepted there, and is given what its unstaffed station would be', async () => {
-  const [fresh, others, ours] = [await report(place.stranger), await assigned({}, { to: 'URBAN' }), await assigned({}, { to: 'VILLAGE' })]
+  const [fresh, others, ours] = [await report(testApp.stranger), await assigned({}, { to: 'URBAN' }), await assigned({}, { to: 'VILLAGE' })]
   const opens = async (desk: Desk, caseId: string) => (await desk.person.ask(office.getReport, { params: { ...at(desk), caseId } })).status
   expect([await opens(secretary, fresh.id), await opens(secretary, others.id), await opens(water, others.id)]).toEqual([404, 200, 404])
   expect(await secretary.refused(others.id, 'fix', note)).toContain('别的部门')
@@ -262,13 +264,13 @@ test('a community reads what the centre has accepted there, and is given what it
 })
 
 test('a whistle for a report opens it to whoever is called, and the resident is told; it answers nothing for the unit', async () => {
-  const [sent, unsorted] = [await report(place.stranger), await report(place.stranger)]
+  const [sent, unsorted] = [await report(testApp.stranger), await report(testApp.stranger)]
   await centre.take(sent.id, 'dispatch', { ...rubbish, to: 'URBAN' })
   const call = {
     what: '清了又堆',
     kind: 'HARD',
-    unit: await chosen(place, water.organisationId),
-    second: await chosen(place, housing.organisationId),
+    unit: await chosen(testApp, water.organisationId),
+    second: await chosen(testApp, housing.organisationId),
   }
   const blow = async (id: string) => secretary.open('whistle', { ...call, report: (await read(id)).row.number })
   const { number: q, dueAt } = (await read(sent.id)).row
@@ -287,7 +289,7 @@ test('a whistle for a report opens it to whoever is called, and the resident is 
     '楚雄市水务局已办完，社区党支部认为解决了一部分。',
   ])
   expect((await read(sent.id)).row.dueAt).toBe(dueAt)
-  expect(await place.inside((ctx) => ctx.get(sql`select answered_at from reports.report where id = ${sent.id}`))).toEqual({
+  expect(await testApp.inside((ctx) => ctx.get(sql`select answered_at from reports.report where id = ${sent.id}`))).toEqual({
     answeredAt: null,
   })
   const body = { step: 'fix', answers: note, seen: 2 }
@@ -297,9 +299,9 @@ test('a whistle for a report opens it to whoever is called, and the resident is 
 
 test('an answer is in time or late, and what is late stays so when it is sent away', async () => {
   setClock(new Date('2031-03-03T09:00:00+08:00'))
-  const [desk, unit] = [await deskAt(place, '派单员', city, 'ANY'), await deskAt(place, '住建员', city, 'HOUSING')]
+  const [desk, unit] = [await deskAt(testApp, '派单员', city, 'ANY'), await deskAt(testApp, '住建员', city, 'HOUSING')]
   const manhole = async () => {
-    const { id } = await report(place.stranger)
+    const { id } = await report(testApp.stranger)
     await desk.take(id, 'dispatch', { ...rubbish, category: 'C0101', to: 'HOUSING' })
     return id
   }
@@ -315,9 +317,9 @@ test('an answer is in time or late, and what is late stays so when it is sent aw
 })
 
 test('one in twenty is drawn for a check', async () => {
-  const closing = { rows: [], county: '532301', openedOn: dayOf(new Date()) } as unknown as Whole
-  const drawn = await place.inside((ctx) =>
-    Promise.all(Array.from({ length: 4000 }, () => ofReports.brings(ctx, closing, 'close', {}, place.house.services))),
+  const closing = { rows: [], county: '532301', openedOn: dayOf(new Date()) } as unknown as CaseDetail
+  const drawn = await testApp.inside((ctx) =>
+    Promise.all(Array.from({ length: 4000 }, () => ofReports.brings(ctx, closing, 'close', {}, testApp.app.services))),
   )
   // Seven standard deviations.
   expect(Math.abs(drawn.filter((answers) => answers['drawn']).length - 200)).toBeLessThan(97)

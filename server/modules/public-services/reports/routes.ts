@@ -4,19 +4,19 @@ import type { Operation, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/public-services/reports'
 import { locate } from '#modules/directory/organisations'
 import {
-  attempt,
+  rateLimit,
   type Call,
   type Context,
   DomainError,
   done,
   handle,
-  type Handled,
+  type RouteHandler,
   handleInSteps,
   handleWithSecret,
   type Services,
   sql,
-  strangers,
-  wrong,
+  anonymousOwner,
+  validationError,
 } from '#platform'
 import { getBook, putBook } from './routingRules.ts'
 import { fileReport, join, sentBefore } from './submit.ts'
@@ -38,11 +38,11 @@ const behindOthers = { atOnce: 1, mostWaiting: 100, givesWay: { restPerWork: 18 
 const filesBehindOthers = { atOnce: 1, mostWaiting: 20, givesWay: { restPerWork: 9 } }
 const nearBehindOthers = { atOnce: 1, mostWaiting: 50, givesWay: { restPerWork: 9 } }
 
-export function routes(services: Services): Handled[] {
+export function routes(services: Services): RouteHandler[] {
   const { files, secrets } = services
 
   const throttle = (ctx: Context, kind: keyof typeof mostOfNetwork, network: string) =>
-    attempt(ctx, kind, secrets.passing(kind, network), mostOfNetwork[kind], 600)
+    rateLimit(ctx, kind, secrets.passing(kind, network), mostOfNetwork[kind], 600)
 
   /** Once for a token; whoever left a telephone is sent the link. */
   async function once(
@@ -60,7 +60,10 @@ export function routes(services: Services): Handled[] {
     return { number }
   }
 
-  function byToken<O extends Operation>(operation: O, work: (ctx: Context, token: Token, call: Call<O>) => Promise<ReturnsOf<O>>): Handled {
+  function byToken<O extends Operation>(
+    operation: O,
+    work: (ctx: Context, token: Token, call: Call<O>) => Promise<ReturnsOf<O>>,
+  ): RouteHandler {
     const find = (ctx: Context, { params, caller }: Call<O>) =>
       findToken(ctx, (params as unknown as { tokenId: string }).tokenId, caller.secret ?? '')
     return handleWithSecret(
@@ -81,19 +84,19 @@ export function routes(services: Services): Handled[] {
       async ({ params: { fileId }, body, network }, within) => {
         const bytes: unknown = body
         if (!Buffer.isBuffer(bytes) || bytes.length === 0)
-          throw wrong('INVALID', 'body', '这个文件是空的，请重拍。', 'This file is empty; take another.')
+          throw validationError('INVALID', 'body', '这个文件是空的，请重拍。', 'This file is empty; take another.')
         const before = await within(async (ctx) => {
           await throttle(ctx, 'report file', network)
-          await attempt(ctx, 'report files', secrets.passing('report files', network), mostADay.files, 86_400)
-          return files.find(ctx, fileId, { source: hash('sha256', bytes, 'buffer'), bytes: bytes.length }, strangers)
+          await rateLimit(ctx, 'report files', secrets.passing('report files', network), mostADay.files, 86_400)
+          return files.find(ctx, fileId, { source: hash('sha256', bytes, 'buffer'), bytes: bytes.length }, anonymousOwner)
         })
         if (before !== undefined) return before
-        const prepared = await files.prepare(bytes, strangers)
+        const prepared = await files.prepare(bytes, anonymousOwner)
         // The name a phone gave it could say whose phone it is.
         const name = prepared.mediaType.startsWith('image/') ? '照片' : '录音'
         return within(async (ctx) => {
-          if (name === '录音') await attempt(ctx, 'report voices', secrets.passing('report voices', network), mostADay.voices, 86_400)
-          return files.put(ctx, fileId, name, prepared, strangers)
+          if (name === '录音') await rateLimit(ctx, 'report voices', secrets.passing('report voices', network), mostADay.voices, 86_400)
+          return files.put(ctx, fileId, name, prepared, anonymousOwner)
         })
       },
       filesBehindOthers,

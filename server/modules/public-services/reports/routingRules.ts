@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type * as contract from '#contract/public-services/dispatch'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { type Context, DomainError, insert, inTurn, type Node, sql, wrong } from '#platform'
+import { type Context, DomainError, insert, advisoryLock, type Node, sql, validationError } from '#platform'
 import { type Book, categories, groups, isBarred, other, ownerships, route, type Route, units, usualBook } from '#procedures/reports'
 import { isCentre } from './places.ts'
 import { fixed } from './row.ts'
@@ -36,7 +36,7 @@ export async function getBook(ctx: Context, node: Node): Promise<ReturnsOf<typeo
 function refuseAmiss(book: Book, areas: Record<string, string>): void {
   const codes = categories.map(({ code }) => code)
   const must = (holds: boolean, list: keyof Book, n: number, zh: string, en: string) => {
-    if (!holds) throw wrong('INVALID', `body.book.${list}.${n}`, `第${n + 1}条：${zh}`, `Line ${n + 1}: ${en}`)
+    if (!holds) throw validationError('INVALID', `body.book.${list}.${n}`, `第${n + 1}条：${zh}`, `Line ${n + 1}: ${en}`)
   }
   const unknown = ['请从列出的选项里选。', 'choose from the list.'] as const
   for (const [n, { area, category, ownership, unit }] of book.routes.entries()) {
@@ -64,7 +64,7 @@ export async function putBook(
   const { county } = node
   const book = sent.book as Book
   refuseAmiss(book, await areasIn(ctx, county, book.routes))
-  await inTurn(ctx, `book ${county}`)
+  await advisoryLock(ctx, `book ${county}`)
   const [now = usual] = await versionsOf(ctx, county, 1)
   const isNew = !isDeepStrictEqual(now.book, book)
   if (isNew && now.version !== sent.version) throw new DomainError('STALE_VERSION')

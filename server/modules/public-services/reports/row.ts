@@ -1,7 +1,7 @@
 /** What lists and numbers keep of a report, read from its case after each step. */
 import { placeName } from '#modules/directory/agencies'
-import type { Whole } from '#modules/core/cases'
-import { type Context, type RawBuilder, type Sentence, type Projection, sql } from '#platform'
+import type { CaseDetail } from '#modules/core/cases'
+import { type Context, type RawBuilder, type LocalizedText, type Projection, sql } from '#platform'
 import { dueHere, momentHere, type Spot, stateOf, waitsFor } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 
@@ -29,7 +29,7 @@ export interface Stored {
 export const stored = (which: RawBuilder<unknown>) => sql<Stored>`select * from reports.report r where ${which}`
 
 /** @throws DomainError NOT_FOUND */
-export const rowOf = (ctx: Context, { county, id }: Pick<Whole, 'county' | 'id'>): Promise<Stored> =>
+export const rowOf = (ctx: Context, { county, id }: Pick<CaseDetail, 'county' | 'id'>): Promise<Stored> =>
   ctx.get(stored(sql`county = ${county} and id = ${id}`))
 
 /** SQL: is `r` the report with this number, however it was spaced? */
@@ -42,7 +42,7 @@ export const fixed = ['FIXED', 'CHECK', 'CONFIRMED', 'UNCONFIRMED']
 /** Neither shown nor counted in a rate. */
 export const setAside = ['REJECTED', 'REFERRED', 'INVALID', 'ELSEWHERE', 'DUPLICATE', 'WITHDRAWN']
 
-export const stateWords = (state: string): Sentence => findProcedure('report')?.states[state]?.words ?? { zh: state, en: state }
+export const stateWords = (state: string): LocalizedText => findProcedure('report')?.states[state]?.words ?? { zh: state, en: state }
 
 /** SQL: names in the row `r`. */
 export const areaName = (code: RawBuilder<unknown>) => sql`(select a.short_name from areas.area a where a.code = ${code} collate "default")`
@@ -55,7 +55,7 @@ export function liesIn(column: RawBuilder<unknown>, area: string): RawBuilder<un
 }
 
 /** When the time runs out where it stands; a day ends at midnight in Asia/Shanghai. */
-export function dueAt({ defined, life }: Pick<Whole, 'defined' | 'life'>): Date | null {
+export function dueAt({ defined, life }: Pick<CaseDetail, 'defined' | 'life'>): Date | null {
   const day = dueHere(defined, life)?.day
   return momentHere(defined, life) ?? (day === undefined ? null : new Date(`${day}T23:59:59+08:00`))
 }
@@ -74,7 +74,7 @@ export const followClosings: Projection = {
 }
 
 /** The columns that follow from the time line. */
-export function standing(whole: Whole) {
+export function standing(whole: CaseDetail) {
   const { defined, life, rows, offices, closedOn } = whole
   const taken = (...steps: string[]) => rows.filter(({ step }) => steps.includes(step))
   const [side = ''] = waitsFor(defined, life).keys()

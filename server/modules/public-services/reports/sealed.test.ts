@@ -6,36 +6,36 @@ import { decideAgreement, listAgreements } from '#contract/portal/agreements'
 import * as cases from '#contract/core/cases'
 import * as office from '#contract/public-services/dispatch'
 import * as contract from '#contract/public-services/reports'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { setClock, sql } from '#platform'
 import { filesIn, tablesWith } from '../../../test/leakMarkers.ts'
 import { type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
-import { doAdded, doWhole } from '../../../test/passTime.ts'
+import { runQueuedJobs, runJobToEnd } from '../../../test/passTime.ts'
 import { asReport, city, community, drawGrid, meToo, newToken, photoOf, report, sendFile } from '../../../test/reporting.ts'
 
-let place: OpenTestHouse
+let testApp: TestApp
 let centre: Desk, head: Desk, urban: Desk, mayor: Desk
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await fillOffices(place)
-  await drawGrid(place)
-  centre = await deskAt(place, '起晓燕', city, 'ANY')
-  head = await deskAt(place, '李春华', city, 'ANY', 'AGENCY_HEAD')
-  urban = await deskAt(place, '罗有才', city, 'URBAN')
-  mayor = await deskAt(place, '钱大有', city, undefined, 'AGENCY_HEAD')
+  testApp = await createTestApp()
+  await fillOffices(testApp)
+  await drawGrid(testApp)
+  centre = await deskAt(testApp, '起晓燕', city, 'ANY')
+  head = await deskAt(testApp, '李春华', city, 'ANY', 'AGENCY_HEAD')
+  urban = await deskAt(testApp, '罗有才', city, 'URBAN')
+  mayor = await deskAt(testApp, '钱大有', city, undefined, 'AGENCY_HEAD')
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 const rubbish = { category: 'E0102', ownership: 'PUBLIC' }
 const reporter = { name: '金丝雀', phone: '19877665544' }
 const at = ({ organisationId }: Desk, caseId: string) => ({ params: { organisationId, caseId } })
-const shown = async (area = community) => (await place.stranger.call(contract.listPublicReports, { query: { area } })).items
+const shown = async (area = community) => (await testApp.stranger.call(contract.listPublicReports, { query: { area } })).items
 
 test('name, telephone, account, device, network and camera of a reporter who is signed in stand nowhere', async () => {
-  const member = await place.signIn('MEMBER', '甲村党支部')
+  const member = await testApp.signIn('MEMBER', '甲村党支部')
   const own = [member.accountId, member.postId, member.headers['x-device-id'] ?? '']
-  const before = await tablesWith(place.url, own)
+  const before = await tablesWith(testApp.url, own)
   const photo = await photoOf('green')
     .withExif({ IFD0: { Model: 'CANARY-CAMERA' } })
     .toBuffer()
@@ -46,34 +46,34 @@ test('name, telephone, account, device, network and camera of a reporter who is 
   await centre.take(mine.id, 'dispatch', rubbish)
   await urban.take(mine.id, 'fix', { note: '已清运' })
   await mine.say({ step: 'reopen', note: '金丝雀说还在' })
-  await place.catchUp()
+  await testApp.catchUp()
   const canaries = [reporter.name, reporter.phone, '7766 5544', 'CANARY-', '203.0.113.77', mine.token.secret]
-  expect(await tablesWith(place.url, ['桥头有垃圾']), 'the search finds what is there').toEqual(['reports.report'])
-  expect(await tablesWith(place.url, canaries)).toEqual([])
-  expect(await tablesWith(place.url, own)).toEqual(before)
+  expect(await tablesWith(testApp.url, ['桥头有垃圾']), 'the search finds what is there').toEqual(['reports.report'])
+  expect(await tablesWith(testApp.url, canaries)).toEqual([])
+  expect(await tablesWith(testApp.url, own)).toEqual(before)
   expect(before.filter((table) => /event|audit|file|cases|reports/.test(table))).toEqual([])
   const read = [
     await shown(),
     await centre.person.call(office.getReport, at(centre, mine.id)),
     await urban.person.call(cases.revealCase, { ...at(urban, mine.id), purpose: '核对' }),
   ]
-  for (const content of [Buffer.from(JSON.stringify(read)), ...(await filesIn(place.dataDir))])
+  for (const content of [Buffer.from(JSON.stringify(read)), ...(await filesIn(testApp.dataDir))])
     expect(canaries.filter((canary) => content.includes(canary))).toEqual([])
 })
 
 test('whoever left a telephone gets the link, and a message at each step', async () => {
-  const mine = await report(place.stranger, { reporter: { phone: '19800000001' } })
-  await meToo(place.stranger, mine.id, '19800000002')
+  const mine = await report(testApp.stranger, { reporter: { phone: '19800000001' } })
+  await meToo(testApp.stranger, mine.id, '19800000002')
   await centre.take(mine.id, 'dispatch', rubbish)
-  await doAdded(place.house, 'reports.tellHolders')
+  await runQueuedJobs(testApp.app, 'reports.tellHolders')
   for (const to of ['19800000001', '19800000002'])
     await expect
-      .poll(() => place.messages.filter(({ phone }) => phone === to).map(({ text }) => text))
+      .poll(() => testApp.messages.filter(({ phone }) => phone === to).map(({ text }) => text))
       .toEqual([expect.stringMatching(/\/snap\/.*#/), expect.stringContaining('办理中')])
 })
 
 test('two people open who reported, once and for one reason, and she sees that they did', async () => {
-  const mine = await report(place.stranger, { reporter })
+  const mine = await report(testApp.stranger, { reporter })
   await centre.take(mine.id, 'dispatch', rubbish)
   const asked = { ...at(centre, mine.id), purpose: '涉及人身安全' }
   const refusal = async (desk: Desk, more = {}) =>
@@ -90,10 +90,10 @@ test('two people open who reported, once and for one reason, and she sees that t
 
 test('a complaint is read by the discipline office alone, and by the next one where it names somebody there', async () => {
   const [county, prefecture] = [
-    await deskAt(place, '高正清', city, 'DISCIPLINE'),
-    await deskAt(place, '州里人', '532300000000', 'DISCIPLINE'),
+    await deskAt(testApp, '高正清', city, 'DISCIPLINE'),
+    await deskAt(testApp, '州里人', '532300000000', 'DISCIPLINE'),
   ]
-  const { id, number } = await report(place.stranger, { what: '钱大有收好处', category: 'E0102', reporter })
+  const { id, number } = await report(testApp.stranger, { what: '钱大有收好处', category: 'E0102', reporter })
   expect(await county.waiting()).toEqual(['检举控告：纪委监委已收到'])
   expect((await shown()).map((one) => one.id)).not.toContain(id)
   for (const where of [mayor, county]) {
@@ -103,16 +103,16 @@ test('a complaint is read by the discipline office alone, and by the next one wh
   }
   await county.person.refusal(office.unsealReporter, { ...at(county, id), purpose: '核实检举' })
   expect(JSON.stringify(await mayor.person.call(listAgreements))).not.toContain('核实检举')
-  const moved = await deskAt(place, '钱大有', city, 'DISCIPLINE')
+  const moved = await deskAt(testApp, '钱大有', city, 'DISCIPLINE')
   expect((await moved.person.ask(cases.getCase, at(moved, id))).status, 'also in a new post').toBe(404)
-  const misfiled = await report(place.stranger, { what: '高 正清不办事' })
+  const misfiled = await report(testApp.stranger, { what: '高 正清不办事' })
   await centre.take(misfiled.id, 'divert')
   expect([await prefecture.waiting(), (await misfiled.follow()).category]).toEqual([['检举控告：纪委监委已收到'], 'PERSON'])
   expect(JSON.stringify(await centre.person.call(office.getReport, at(centre, misfiled.id)))).not.toContain('正清')
 })
 
 test('the public and whoever joins read no words, photo or house until the centre has looked', async () => {
-  const { stranger } = place
+  const { stranger } = testApp
   const fileId = await sendFile(stranger, await photoOf('grey').toBuffer())
   const { id } = await report(stranger, { what: '王八蛋乱倒垃圾', address: '3栋', spot: [101.52137, 25.05311], fileIds: [fileId] })
   const { follow, token } = await meToo(stranger, id)
@@ -131,11 +131,11 @@ test('the public and whoever joins read no words, photo or house until the centr
 })
 
 test('whoever would read it at the centre is not told of in it; and whoever joins learns neither minute nor village', async () => {
-  const { stranger } = place
+  const { stranger } = testApp
   expect(await (await report(stranger, { address: '李春华家门口' })).follow()).toMatchObject({ category: 'PERSON', phone: '12388' })
   const fileId = await sendFile(stranger, await photoOf('pink').toBuffer())
   const mine = await report(stranger, { areaCode: '532301102203', fileIds: [fileId] })
-  const station = await deskAt(place, '村里人', '532301102203')
+  const station = await deskAt(testApp, '村里人', '532301102203')
   await centre.take(mine.id, 'dispatch', { ...rubbish, to: 'VILLAGE' })
   const { areaName, line, before } = await mine.follow()
   const read = JSON.stringify(await (await meToo(stranger, mine.id)).follow())
@@ -144,7 +144,7 @@ test('whoever would read it at the centre is not told of in it; and whoever join
 })
 
 test('what cannot be taken is refused at its field; a turned photo stands upright; a secret can be replaced', async () => {
-  const { stranger } = place
+  const { stranger } = testApp
   const faults = { what: '', fileIds: Array.from({ length: 30 }, () => randomUUID()), spot: [116.4, 39.9], areaCode: city, category: 'X' }
   for (const [field, value] of Object.entries(faults))
     expect((await stranger.refusal(contract.putReport, asReport({ [field]: value }))).fields[0]?.path).toBe(`body.${field}`)
@@ -172,21 +172,21 @@ test('a burst from one network is asked to wait, and others are not', async () =
   setClock(new Date(Math.ceil(Date.now() / 600_000) * 600_000 + 1000))
   const statuses = []
   for (let n = 0; n < 62; n += 1)
-    statuses.push((await place.stranger.ask(contract.putReport, { ...asReport(), from: '198.51.100.9' })).status)
+    statuses.push((await testApp.stranger.ask(contract.putReport, { ...asReport(), from: '198.51.100.9' })).status)
   expect(statuses.slice(58)).toEqual([200, 200, 429, 429])
-  await report(place.stranger)
+  await report(testApp.stranger)
 })
 
 test('half a year after the end, who reported and the exact spot are forgotten', async () => {
-  const { id, token } = await report(place.stranger, { reporter, spot: [101.52, 25.05] })
+  const { id, token } = await report(testApp.stranger, { reporter, spot: [101.52, 25.05] })
   await centre.take(id, 'elsewhere', { owner: '供电局', note: '是电杆' })
   setClock(new Date(Date.now() + 20 * 86_400_000))
-  await doWhole(place.house, 'cases.keepTime')
+  await runJobToEnd(testApp.app, 'cases.keepTime')
   async function keptAfter(days: number) {
     setClock(new Date(Date.now() + days * 86_400_000))
-    await doWhole(place.house, 'reports.forgetOld')
+    await runJobToEnd(testApp.app, 'reports.forgetOld')
     const kept = sql`select from reports.reporter where id = ${token.params.tokenId} union all select from reports.report where id = ${id} and spot is not null`
-    return (await place.inside((ctx) => ctx.query(kept))).length
+    return (await testApp.inside((ctx) => ctx.query(kept))).length
   }
   expect([await keptAfter(170), await keptAfter(12)]).toEqual([2, 0])
 })

@@ -1,8 +1,8 @@
 /** What the steps of a report bring with them, and what follows from them. */
 import { randomInt } from 'node:crypto'
 import { areaOf } from '#modules/directory/agencies'
-import { type Consequences, eraseCase, stopLooking, type Whole } from '#modules/core/cases'
-import { cannot, type Context, sql, update, wrong, type Services } from '#platform'
+import { type StepHooks, eraseCase, stopLooking, type CaseDetail } from '#modules/core/cases'
+import { domainError, type Context, sql, update, validationError, type Services } from '#platform'
 import { type Answers, type Chosen, dueAfter, filesIn, timeOf } from '#procedures'
 import { isBarred, route, termOf, type Unit } from '#procedures/reports'
 import { dayOf, rule } from '#rules'
@@ -15,10 +15,10 @@ import { linkRepeat } from './repeats.ts'
 import { dueAt, hasNumber, rowOf, standing, type Stored, stored, unfixed } from './row.ts'
 import { toldIn } from './timeline.ts'
 
-const amiss = (key: string, zh: string, en: string) => wrong('INVALID', `body.answers.${key}`, zh, en)
+const amiss = (key: string, zh: string, en: string) => validationError('INVALID', `body.answers.${key}`, zh, en)
 
 /** The unit that was named, or that the rules name, and its time. @throws DomainError INVALID for what is on the negative list */
-async function given(ctx: Context, whole: Whole, said: Answers) {
+async function given(ctx: Context, whole: CaseDetail, said: Answers) {
   const row = await rowOf(ctx, whole)
   const book = await bookOf(ctx, whole.county)
   const { category = row.category, ownership = row.ownership } = said as Partial<Stored>
@@ -42,9 +42,9 @@ async function areaAt(ctx: Context, { station }: Answers): Promise<Area> {
 }
 
 /** What is late is neither put off nor sent back. @throws DomainError WRONG_STATE */
-function refuseLate({ now }: Context, whole: Whole): Answers {
+function refuseLate({ now }: Context, whole: CaseDetail): Answers {
   if ((dueAt(whole) ?? now) >= now) return {}
-  throw cannot(
+  throw domainError(
     'WRONG_STATE',
     '已经超时，不能再延期或退回。请用“告知进展”说明情况。',
     'It is late, and is neither put off nor sent back. Tell how it stands.',
@@ -54,12 +54,12 @@ function refuseLate({ now }: Context, whole: Whole): Answers {
 const mostForwarded = 2
 
 /** Whoever is reported could report it first, and confirm what the others deny: where one of them has objected, the centre looks. */
-const isContested = (rows: Whole['rows']): boolean => rows.some(({ answers }) => answers['other'] !== undefined)
+const isContested = (rows: CaseDetail['rows']): boolean => rows.some(({ answers }) => answers['other'] !== undefined)
 
-const brings: Record<string, (ctx: Context, whole: Whole, said: Answers) => Promise<Answers> | Answers> = {
+const brings: Record<string, (ctx: Context, whole: CaseDetail, said: Answers) => Promise<Answers> | Answers> = {
   async dispatch(ctx, whole, said) {
     if (whole.life.answers['mentions'] === true)
-      throw cannot(
+      throw domainError(
         'WRONG_STATE',
         '这件提到了工作人员，确认不是反映他们的问题以前不能派单。',
         'It speaks of an official: say first that it accuses nobody.',
@@ -112,7 +112,7 @@ const brings: Record<string, (ctx: Context, whole: Whole, said: Answers) => Prom
   },
 }
 
-const follows: Record<string, (ctx: Context, keys: Services, whole: Whole, row: Stored) => Promise<unknown>> = {
+const follows: Record<string, (ctx: Context, keys: Services, whole: CaseDetail, row: Stored) => Promise<unknown>> = {
   dispatch: (ctx, keys, whole, row) => linkRepeat(ctx, keys, whole.openedOn, row),
   async duplicate(ctx, _keys, { county, id, life }) {
     const original = await ctx.find(
@@ -139,14 +139,14 @@ const follows: Record<string, (ctx: Context, keys: Services, whole: Whole, row: 
   divert: (ctx, keys, whole) => sendOn(ctx, keys, whole),
 }
 
-export const ofComplaints: Partial<Consequences> = {
+export const ofComplaints: Partial<StepHooks> = {
   async moved(ctx, keys, whole, added) {
     await tellLater(ctx, whole, added)
     if (added[0]?.step === 'toCentre') await sendBack(ctx, keys, whole)
   },
 }
 
-export const ofReports: Consequences = {
+export const ofReports: StepHooks = {
   brings: async (ctx, whole, step, said) => (await brings[step]?.(ctx, whole, said)) ?? {},
   async moved(ctx, keys, whole, added) {
     const [first] = added

@@ -1,19 +1,19 @@
 /** Receiving a report, from whatever source: once, in nobody's name, and at the right door. */
 import { randomUUID } from 'node:crypto'
-import { openWithPast, readWhole, type Whole } from '#modules/core/cases'
+import { openWithPast, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { cut } from '#contract/characters'
 import type { BodyOf } from '#contract/operation'
 import type { putReport, sources } from '#contract/public-services/reports'
 import {
-  cannot,
+  domainError,
   type Context,
   DomainError,
-  holdStrangersFiles,
+  claimAnonymousFiles,
   insert,
-  inTurn,
+  advisoryLock,
   type RawBuilder,
   sql,
-  wrong,
+  validationError,
   type Services,
 } from '#platform'
 import type { Answers, Attached, Spot } from '#procedures'
@@ -27,12 +27,13 @@ import { addToken, keptOfSecret, type Keys, type NewToken, seeing, unsigned } fr
 
 export type Sent = Omit<BodyOf<typeof putReport>, 'secret' | 'reporter' | 'helped'> & { source: (typeof sources)[number] }
 
-const unplaced = () => wrong('INVALID', 'body.areaCode', '请选一下在哪个村（社区）或乡镇。', 'Choose the village, community or township.')
+const unplaced = () =>
+  validationError('INVALID', 'body.areaCode', '请选一下在哪个村（社区）或乡镇。', 'Choose the village, community or township.')
 
 /** The number that this token follows, if it was sent before. @throws DomainError ID_TAKEN with another secret, and once it was withdrawn */
 export async function sentBefore(ctx: Context, { id, secret }: NewToken): Promise<string | undefined> {
   const [, before] = await Promise.all([
-    inTurn(ctx, `token ${id}`),
+    advisoryLock(ctx, `token ${id}`),
     ctx.find(sql<{ number: string | null; secretHash: Buffer }>`
       select secret_hash, (select k.number from cases.case k where k.id = t.case_id) as number from reports.token t where id = ${id}`),
   ])
@@ -43,13 +44,13 @@ export async function sentBefore(ctx: Context, { id, secret }: NewToken): Promis
 
 /** Files that were sent for this, which are kept from now on. @throws DomainError FILE_MISSING: the phone sends them and tries again */
 export async function attach(ctx: Context, fileIds: readonly string[]): Promise<Attached[]> {
-  const held = await holdStrangersFiles(ctx, fileIds)
+  const held = await claimAnonymousFiles(ctx, fileIds)
   if (held.filter(({ mediaType }) => mediaType.startsWith('audio/')).length > 1)
-    throw wrong('INVALID', 'body.fileIds', '只能带一段录音。', 'One voice note at most.')
+    throw validationError('INVALID', 'body.fileIds', '只能带一段录音。', 'One voice note at most.')
   return [...new Set(fileIds)].map((fileId) => {
     const file = held.find(({ id }) => id === fileId)
     if (file === undefined)
-      throw wrong('FILE_MISSING', 'body.fileIds', '照片还没有传上来，请先上传。', 'A photo has not arrived; send it first.')
+      throw validationError('FILE_MISSING', 'body.fileIds', '照片还没有传上来，请先上传。', 'A photo has not arrived; send it first.')
     return { fileId, name: file.name, mediaType: file.mediaType }
   })
 }
@@ -63,9 +64,14 @@ export async function fileReport(ctx: Context, keys: Services, token: NewToken, 
   const [what = '', address = '', called = ''] = [sent.what, sent.address, sent.called].map((words) => unsigned(words, token.reporter))
   const { category: chosen = propose(what).category, fileIds, source, spot = null } = sent
   if (what === '' && fileIds.length === 0 && source !== 'PARTNER')
-    throw wrong('INVALID', 'body.what', '请拍一张照片，或者说一句怎么回事。', 'Take a photo, or say what is wrong.')
+    throw validationError('INVALID', 'body.what', '请拍一张照片，或者说一句怎么回事。', 'Take a photo, or say what is wrong.')
   if (chosen !== aboutPerson && !categories.some(({ code }) => code === chosen))
-    throw wrong('INVALID', 'body.category', '没有这个类别，请从列出的里面选。', 'There is no such category; choose from the list.')
+    throw validationError(
+      'INVALID',
+      'body.category',
+      '没有这个类别，请从列出的里面选。',
+      'There is no such category; choose from the list.',
+    )
   const area = await findArea(ctx, sent)
   if (area === undefined) throw unplaced()
   const county = area.code.slice(0, 6)
@@ -82,7 +88,7 @@ export async function fileReport(ctx: Context, keys: Services, token: NewToken, 
     select sha256(string_agg(sha256, '' order by sha256)) as photo_hash from platform.file where id = any(${fileIds}::uuid[]) having count(*) = ${fileIds.length}`
   const photoHash = fileIds.length === 0 ? undefined : (await ctx.find(ofAll))?.photoHash
   if (photoHash && !isComplaint) {
-    await inTurn(ctx, `photo ${photoHash.toString('hex')}`)
+    await advisoryLock(ctx, `photo ${photoHash.toString('hex')}`)
     const same = await ctx.find(
       stored(
         sql`county = ${county} and is_open and photo_hash = ${photoHash} and area_code = ${area.code} and words = ${beginningOf(what)} 
@@ -113,7 +119,7 @@ export async function join(ctx: Context, keys: Keys, token: NewToken, { county, 
   const joined = await ctx.find(sql`
     update reports.report set others = others + 1 where county = ${county} and id = ${id} and state = any(${unfixed}::text[]) returning id`)
   if (joined === undefined)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '这件事已经办过了。问题还在，请重新反映。',
       'This has been dealt with. If it is still there, report it anew.',
@@ -130,11 +136,11 @@ export const mayBeCut = (beginning: string): boolean => beginning.length > mostL
 /** Its row has only the beginning. */
 async function saysAll(ctx: Context, keys: Services, { id }: Stored, what: string): Promise<boolean> {
   if (beginningOf(what) === withoutNumbers(what)) return true
-  const { rows } = await seeing(ctx, id, (part) => readWhole(part, keys, sql`k.id = ${id}`))
+  const { rows } = await seeing(ctx, id, (part) => readCaseDetail(part, keys, sql`k.id = ${id}`))
   return rows[0]?.answers['what'] === withoutNumbers(what)
 }
 
-function openCase(ctx: Context, keys: Services, procedure: string, area: Area, said: Answers): Promise<Whole> {
+function openCase(ctx: Context, keys: Services, procedure: string, area: Area, said: Answers): Promise<CaseDetail> {
   const id = randomUUID()
   const answers = { ...said, village: area.name }
   const opening = {
@@ -150,7 +156,7 @@ function openCase(ctx: Context, keys: Services, procedure: string, area: Area, s
   return seeing(ctx, id, (part) => openWithPast(part, keys, { id, organisation: null, procedure, areaCode: area.code, rows: [opening] }))
 }
 
-const openComplaint = async (ctx: Context, keys: Services, area: Area, said: Answers): Promise<Whole> =>
+const openComplaint = async (ctx: Context, keys: Services, area: Area, said: Answers): Promise<CaseDetail> =>
   openCase(ctx, keys, 'complaint', area, { ...said, ...(await disciplineFor(ctx, area.code, said)) })
 
 /** @param beside columns of its row */
@@ -160,7 +166,7 @@ async function openReport(
   area: Area,
   said: Answers,
   beside: { spot: Spot | null } & Record<string, unknown>,
-): Promise<Whole> {
+): Promise<CaseDetail> {
   const whole = await openCase(ctx, keys, 'report', area, said)
   const { county, id, number } = whole
   await ctx.query(
@@ -192,7 +198,7 @@ export async function openAnew(
   { category, village: _village, mentions: _mentions, ...told }: Answers,
   tokens: RawBuilder<unknown>,
   beside: ({ spot: Spot | null } & Record<string, unknown>) | null,
-): Promise<Whole> {
+): Promise<CaseDetail> {
   const { isComplaint, mentions } = await judge(ctx, area.code, typedIn(told))
   const whole =
     beside === null || isComplaint

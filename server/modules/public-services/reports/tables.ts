@@ -1,9 +1,9 @@
 import { sources } from '#contract/public-services/reports'
-import type { Placement } from '#platform'
+import type { TableDefinition } from '#platform'
 
 const byCounty = { placement: 'distributed', by: 'county' } as const
 
-export const tables: Placement[] = [
+export const tables: TableDefinition[] = [
   {
     table: 'reports.report',
     ...byCounty,

@@ -1,28 +1,28 @@
 /** A report in plain words: what was said, who has it until when, and what each step brought. The same for residents and offices. */
 import type { z } from 'zod'
-import type { Whole } from '#modules/core/cases'
+import type { CaseDetail } from '#modules/core/cases'
 import type { Case } from '#contract/core/cases'
 import type { ReportStory } from '#contract/public-services/reports'
-import type { Sentence } from '#platform'
+import type { LocalizedText } from '#platform'
 import { type Answers, type Chosen, filesIn, momentHere, sinceHere, stateOf, type Time, timeInWords } from '#procedures'
-import { dayInWords, dayOf } from '#rules'
+import { formatDay, dayOf } from '#rules'
 import { dueAt } from './row.ts'
 
-const same = (words: string): Sentence => ({ zh: words, en: words })
+const same = (words: string): LocalizedText => ({ zh: words, en: words })
 const textOf = (answer: unknown): string => (typeof answer === 'string' ? answer : '')
-const timeIn = ({ time, timeIn: unit }: Answers): Sentence => timeInWords({ n: time, unit } as Time)
+const timeIn = ({ time, timeIn: unit }: Answers): LocalizedText => timeInWords({ n: time, unit } as Time)
 
 /** 12月25日 14:05, Asia/Shanghai. */
-function momentInWords(moment: Date): Sentence {
-  const { zh, en } = dayInWords(dayOf(moment))
+function momentInWords(moment: Date): LocalizedText {
+  const { zh, en } = formatDay(dayOf(moment))
   const time = new Date(moment.getTime() + 8 * 3_600_000).toISOString().slice(11, 16)
   return { zh: `${zh} ${time}`, en: `${en}, ${time}` }
 }
 
-function noteOf({ defined, life }: Whole, answers: Answers): Sentence {
+function noteOf({ defined, life }: CaseDetail, answers: Answers): LocalizedText {
   const { unit, committee } = answers as Partial<Record<string, Chosen>>
   const { note, owner, until, village, verdict } = answers as Partial<Record<string, string>>
-  const day = until && dayInWords(until, life.entries[0]?.on)
+  const day = until && formatDay(until, life.entries[0]?.on)
   const parts = [
     verdict && defined.forms['verdict']?.['verdict']?.options?.[verdict],
     note && same(note),
@@ -36,11 +36,11 @@ function noteOf({ defined, life }: Whole, answers: Answers): Sentence {
 }
 
 /** @param inDays no minute is told */
-export function nowOf(whole: Whole, { waitsFor: [who] }: z.output<typeof Case>, inDays = false): Sentence | null {
+export function nowOf(whole: CaseDetail, { waitsFor: [who] }: z.output<typeof Case>, inDays = false): LocalizedText | null {
   const { defined, life } = whole
   const due = dueAt(whole)
   if (due === null) return null
-  const by = inDays || momentHere(defined, life) === undefined ? dayInWords(dayOf(due)) : momentInWords(due)
+  const by = inDays || momentHere(defined, life) === undefined ? formatDay(dayOf(due)) : momentInWords(due)
   if (who === undefined) return { zh: `${by.zh}后结案。`, en: `It is closed after ${by.en}.` }
   if (stateOf(life) === 'FIXED')
     return { zh: `请${who.name.zh}在${by.zh}前看看是不是真解决了。`, en: `Until ${by.en}, ${who.name.en} can say whether it is solved.` }
@@ -51,7 +51,7 @@ export function nowOf(whole: Whole, { waitsFor: [who] }: z.output<typeof Case>, 
 }
 
 /** All that its reporter has said, at first and later, as one opening. */
-export function toldIn({ rows }: Pick<Whole, 'rows'>): Answers {
+export function toldIn({ rows }: Pick<CaseDetail, 'rows'>): Answers {
   const own = rows.filter(({ side, answers }) => side === 'reporter' && answers['other'] === undefined).map(({ answers }) => answers)
   return {
     ...own[0],
@@ -64,7 +64,7 @@ export function toldIn({ rows }: Pick<Whole, 'rows'>): Answers {
 }
 
 /** @param shown the case as this reader sees it */
-export function storyOf(whole: Whole, shown: z.output<typeof Case>, now: Date): z.output<typeof ReportStory> {
+export function storyOf(whole: CaseDetail, shown: z.output<typeof Case>, now: Date): z.output<typeof ReportStory> {
   const told = whole.rows[0]?.answers ?? {}
   // What did not solve it stands in the line, and no longer beside the first photo.
   const done = shown.entries.findLast(({ step }) => ['fix', 'reopen', 'rework'].includes(step))

@@ -1,9 +1,19 @@
 /** What the holder of a token reads and does. `ctx` sees the one case, and acts as nobody. */
 import { randomUUID } from 'node:crypto'
-import { asApplicant, eraseCase, move, present, readWhole, refuse, refuseAmiss, type Whole } from '#modules/core/cases'
+import { asApplicant, eraseCase, move, present, readCaseDetail, refuse, refuseAmiss, type CaseDetail } from '#modules/core/cases'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/reports'
-import { cannot, type Context, DomainError, forgetFiles, type Sentence, sql, update, wrong, type Services } from '#platform'
+import {
+  domainError,
+  type Context,
+  DomainError,
+  deleteFiles,
+  type LocalizedText,
+  sql,
+  update,
+  validationError,
+  type Services,
+} from '#platform'
 import { type Answers, filesIn, list, stateOf, waitsFor } from '#procedures'
 import { aboutPerson, accuses, forPublic, withoutNumbers } from '#procedures/reports'
 import { dayOf } from '#rules'
@@ -15,9 +25,9 @@ import { nowOf, storyOf } from './timeline.ts'
 import { findSealed, type Keys, openReporter, seeing, type Token, unsigned } from './tokens.ts'
 
 /** As the token's holder reads it: what another reporter has said later is for the offices. */
-async function read(ctx: Context, keys: Keys, token: Token): Promise<Whole> {
-  const whole = await readWhole(ctx, keys, sql`k.id = ${token.caseId}`)
-  const isTheirs = ({ side, answers }: Whole['rows'][number], n: number) => n > 0 && side === 'reporter' && !isOwn(token, answers)
+async function read(ctx: Context, keys: Keys, token: Token): Promise<CaseDetail> {
+  const whole = await readCaseDetail(ctx, keys, sql`k.id = ${token.caseId}`)
+  const isTheirs = ({ side, answers }: CaseDetail['rows'][number], n: number) => n > 0 && side === 'reporter' && !isOwn(token, answers)
   return { ...whole, rows: whole.rows.map((row, n) => (isTheirs(row, n) ? { ...row, at: `${row.on}T00:00:00+08:00`, answers: {} } : row)) }
 }
 
@@ -25,12 +35,12 @@ const isOwn = ({ part, ownCaseId }: Token, answers: Answers): boolean =>
   answers['other'] === undefined ? part === 'REPORTED' : answers['other'] === ownCaseId
 
 /** @throws DomainError STALE_VERSION when the centre has just given the token to another case */
-async function hold(ctx: Context, keys: Keys, { id, caseId }: Token): Promise<Whole> {
+async function hold(ctx: Context, keys: Keys, { id, caseId }: Token): Promise<CaseDetail> {
   await ctx.query(sql`select from cases.case where id = ${caseId} for update`)
   const { now } = await ctx.get(sql<{ now: string }>`select case_id as now from reports.token where id = ${id} and case_id is not null`)
   if (now !== caseId)
-    throw cannot('STALE_VERSION', '这件事刚有新进展，请看一下再按一次。', 'It has just moved on. Look at it, and press again.')
-  return readWhole(ctx, keys, sql`k.id = ${caseId}`)
+    throw domainError('STALE_VERSION', '这件事刚有新进展，请看一下再按一次。', 'It has just moved on. Look at it, and press again.')
+  return readCaseDetail(ctx, keys, sql`k.id = ${caseId}`)
 }
 
 type Followed = ReturnsOf<typeof contract.followReport>
@@ -87,15 +97,15 @@ const withOwn = async <T>(
   ctx: Context,
   keys: Keys,
   { ownCaseId }: Token,
-  work: (part: Context, whole: Whole) => Promise<T>,
+  work: (part: Context, whole: CaseDetail) => Promise<T>,
 ): Promise<T | undefined> =>
-  ownCaseId ? seeing(ctx, ownCaseId, async (part) => work(part, await readWhole(part, keys, sql`k.id = ${ownCaseId}`))) : undefined
+  ownCaseId ? seeing(ctx, ownCaseId, async (part) => work(part, await readCaseDetail(part, keys, sql`k.id = ${ownCaseId}`))) : undefined
 
 /** Anybody can join, so they read the answers of offices, and of the first reporter, the minute and the place no more than anybody may. */
-function forOthers(all: Followed, { rows }: Whole, row: Row): Followed {
+function forOthers(all: Followed, { rows }: CaseDetail, row: Row): Followed {
   const hidden = new Set(rows.flatMap(({ id, side, step }) => (side === 'reporter' || step === 'relocate' ? [id] : [])))
   const plain = (words: string) => forPublic(row.shownArea === row.areaCode ? words : words.replaceAll(row.own, '***'))
-  const open = ({ zh, en }: Sentence) => ({ zh: plain(zh), en: plain(en) })
+  const open = ({ zh, en }: LocalizedText) => ({ zh: plain(zh), en: plain(en) })
   const isPublic = ({ fileId }: { fileId: string }) => row.photoIds.includes(fileId)
   const line = all.line.map((entry) => ({
     ...entry,
@@ -132,7 +142,7 @@ export async function answer(
     return setApart(ctx, keys, joined, still)
   }
   if (!maySay(token, step))
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '这件事由最先反映的人确认。问题还在，请重新反映。',
       'Whoever reported it first confirms it. If it is still there, report it anew.',
@@ -146,7 +156,7 @@ export async function answer(
   await refuse(ctx, whole, { step, side })
   const { isComplaint, names } = await judge(ctx, (await rowOf(ctx, whole)).areaCode, note)
   if (isComplaint || names || accuses(note))
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.note',
       '这段话办理单位看得到，请只说事，不写人名。反映人的问题，请另拍一件，选“反映某个干部”，只有纪委监委看得到。',
@@ -176,7 +186,7 @@ export async function withdraw(ctx: Context, keys: Services, token: Token): Prom
   )
   const erasedOwn = (await withOwn(ctx, keys, token, (own, first) => eraseCase(own, keys, first))) !== undefined
   const said = await takeBack(ctx, whole, token)
-  await forgetFiles(ctx, sql`id = any(${said.flatMap(({ answers }) => filesIn(answers).map(({ fileId }) => fileId))}::uuid[])`)
+  await deleteFiles(ctx, sql`id = any(${said.flatMap(({ answers }) => filesIn(answers).map(({ fileId }) => fileId))}::uuid[])`)
   if (part === 'JOINED') return erasedOwn
   if (!row.isOpen) return eraseCase(ctx, keys, whole).then(() => true)
   if ((await findHeir(ctx, id)) || !list(defined.steps['withdraw']?.from ?? []).includes(stateOf(life))) return erasedOwn

@@ -2,7 +2,7 @@
 import { namesAnybody, readAt } from '#modules/core/cases'
 import { numberInParts } from '#contract/core/cases'
 import { unsealReporter } from '#contract/public-services/dispatch'
-import { cannot, type Context, listAgreed, mustAgree, type Node, sql, type TasksOf } from '#platform'
+import { domainError, type Context, listApproved, requireApproval, type Node, sql, type TasksOf } from '#platform'
 import { dayOf } from '#rules'
 import { toldIn } from './timeline.ts'
 import { findSealed, type Keys, openReporter, type Reporter, seeing, type Token } from './tokens.ts'
@@ -16,23 +16,27 @@ export async function unseal(ctx: Context, keys: Keys, node: Node, caseId: strin
   const { offices, rows, defined, county } = whole
   // Once it is erased, nobody can tell whom it named.
   if (whole.key === undefined)
-    throw cannot('WRONG_STATE', '内容已经删除，不能再查看反映人。', 'It was erased, and nobody learns who reported it.')
+    throw domainError('WRONG_STATE', '内容已经删除，不能再查看反映人。', 'It was erased, and nobody learns who reported it.')
   const told = toldIn(whole)
   const isUnit = offices.get('unit')?.id === node.id || rows.some(({ step, nodeId }) => step === 'fix' && nodeId === node.id)
   if ([...offices.values()][0]?.id !== node.id || isUnit || namesAnybody(told, ctx.account.name))
-    throw cannot('WRONG_STATE', '承办单位和被提到的人不能查看反映人。', 'Neither its unit nor anybody whom it names learns who reported.')
+    throw domainError(
+      'WRONG_STATE',
+      '承办单位和被提到的人不能查看反映人。',
+      'Neither its unit nor anybody whom it names learns who reported.',
+    )
   const token = await ctx.find(
     sql<Token>`select county, id, was_complaint from reports.token where case_id = ${caseId} and part = 'REPORTED'`,
   )
   // Whom the complaint named could be either of the two. They hear the same as of somebody who left nothing.
   const kept = token?.wasComplaint === false ? await findSealed(ctx, token) : undefined
   if (token === undefined || kept === undefined)
-    throw cannot('WRONG_STATE', '没有可以查看的姓名和电话。', 'There is neither a name nor a telephone that could be opened.')
+    throw domainError('WRONG_STATE', '没有可以查看的姓名和电话。', 'There is neither a name nor a telephone that could be opened.')
   const [number, purpose] = [numberInParts(whole.number), ctx.caller.purpose ?? '']
   const heads = await ctx.query(sql<{ id: string; name: string; nodeId: string }>`
     select a.id, a.name, p.node_id from agencies.agency g join platform.post p on p.node_id = g.id join platform.account a on a.id = p.account_id
     where starts_with(${node.path}, g.path)`)
-  await mustAgree(ctx, keys, {
+  await requireApproval(ctx, keys, {
     operation: unsealReporter,
     needs: 'agree:reporter',
     node,
@@ -56,7 +60,7 @@ export async function unseal(ctx: Context, keys: Keys, node: Node, caseId: strin
 export const toUnseal: TasksOf = async (ctx, { secrets }) => {
   const { post } = ctx.caller
   if (post?.node.kind !== 'DEPARTMENT') return []
-  const agreed = await listAgreed(ctx, unsealReporter.id)
+  const agreed = await listApproved(ctx, unsealReporter.id)
   return agreed.map(({ id, about, askedSealed }) => {
     const { caseId } = (JSON.parse(secrets.open(askedSealed)) as { params: { caseId: string } }).params
     const title = { zh: '已同意查看反映人', en: 'You may see who reported it' }

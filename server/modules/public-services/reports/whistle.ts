@@ -1,7 +1,7 @@
 /** A whistle that is blown for a report: whoever is called can read the report while it lasts, and whoever waits for it is told. */
 import { randomUUID } from 'node:crypto'
-import { type Consequences, letLook, move, readWhole, stopLooking, type Whole } from '#modules/core/cases'
-import { sql, wrong } from '#platform'
+import { type StepHooks, letLook, move, readCaseDetail, stopLooking, type CaseDetail } from '#modules/core/cases'
+import { sql, validationError } from '#platform'
 import { chosenIn, isThere, refusalOf } from '#procedures'
 import { dayOf } from '#rules'
 import { seenFrom } from './places.ts'
@@ -9,7 +9,7 @@ import { hasNumber, type Stored } from './row.ts'
 import { seeing } from './tokens.ts'
 
 /** Never what somebody typed: that was written for offices. */
-function newsOf({ defined, life, offices, closedOn }: Whole, step: string): string | undefined {
+function newsOf({ defined, life, offices, closedOn }: CaseDetail, step: string): string | undefined {
   const units = [
     ...new Set(chosenIn(life.answers).flatMap(([side, { name }]) => (offices.has(side) && isThere(defined, side, life) ? name : []))),
   ].join('、')
@@ -21,7 +21,7 @@ function newsOf({ defined, life, offices, closedOn }: Whole, step: string): stri
   return closedOn === null ? undefined : '吹哨已结束，仍由原单位办理。'
 }
 
-export const ofWhistles: Partial<Consequences> = {
+export const ofWhistles: Partial<StepHooks> = {
   async moved(ctx, keys, whistle, [first]) {
     const [{ report: number }, caller] = [whistle.life.answers, whistle.offices.get('caller')]
     const note = newsOf(whistle, first?.step ?? 'open')
@@ -31,7 +31,7 @@ export const ofWhistles: Partial<Consequences> = {
       select *, ${seen} and state in ('ASSIGNED', 'POSTPONED') as is_here from reports.report r where ${hasNumber(whistle.county, number)}`)
     // Nobody is let in of whom the resident does not hear.
     if (first === undefined && row?.isHere !== true)
-      throw wrong(
+      throw validationError(
         'INVALID',
         'body.answers.report',
         '本组织正在办理的随手拍里没有这个编号，请核对或不填。',
@@ -39,7 +39,7 @@ export const ofWhistles: Partial<Consequences> = {
       )
     if (row === undefined) return
     await seeing(ctx, row.id, async (part) => {
-      const report = await readWhole(part, keys, sql`k.county = ${row.county} and k.id = ${row.id}`, true)
+      const report = await readCaseDetail(part, keys, sql`k.county = ${row.county} and k.id = ${row.id}`, true)
       if (row.isHere || whistle.closedOn !== null) await stopLooking(part, row)
       if (!row.isHere) return
       if (whistle.closedOn === null)

@@ -1,10 +1,21 @@
 /** Reports as offices find them: lists, one report, and what the centre publishes of it. */
 import type { z } from 'zod'
 import { prefixOf } from '#modules/directory/areas'
-import { isAccused, letLook, present, readAt, readWhole } from '#modules/core/cases'
+import { isAccused, letLook, present, readAt, readCaseDetail } from '#modules/core/cases'
 import * as contract from '#contract/public-services/dispatch'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
-import { cannot, comesAfter, type Context, DomainError, keyOfMoment, type Node, pageOf, type RawBuilder, sql, update } from '#platform'
+import {
+  domainError,
+  afterCursor,
+  type Context,
+  DomainError,
+  keyOfMoment,
+  type Node,
+  pageOf,
+  type RawBuilder,
+  sql,
+  update,
+} from '#platform'
 import { filesIn } from '#procedures'
 import { forPublic, route, termOf } from '#procedures/reports'
 import { findGrid } from '#modules/directory/registers'
@@ -38,7 +49,7 @@ async function withoutAccusing<One extends Row>(ctx: Context, keys: Keys, rows: 
     const whole =
       row.mentions && [row.words, row.address].some(mayBeCut)
         ? await ctx.as({ ...ctx.caller, record: row.id }, (part) =>
-            readWhole(part, keys, sql`k.county = ${row.areaCode.slice(0, 6)} and k.id = ${row.id}`),
+            readCaseDetail(part, keys, sql`k.county = ${row.areaCode.slice(0, 6)} and k.id = ${row.id}`),
           )
         : undefined
     if (whole === undefined || !isAccused(whole, ctx.account.name)) kept.push(row)
@@ -137,7 +148,7 @@ export async function list(
     ...(area === undefined ? [] : [liesIn(sql`r.area_code`, area)]),
     ...(category === undefined ? [] : [sql`r.category = ${category}`]),
     ...(q === undefined ? [] : [await matching(ctx, node.county, q)]),
-    comesAfter(cursor, { at: sorted.at, id: sql`r.id`, rising: sorted === soonest }),
+    afterCursor(cursor, { at: sorted.at, id: sql`r.id`, rising: sorted === soonest }),
   ]
   const found = await readRows(ctx, keys, node.county, sql.join(which, sql` and `), limit, sorted)
   if (found.items.length > 0)
@@ -183,8 +194,9 @@ export async function publish(
 ): Promise<void> {
   const { whole, reader } = await readAt(ctx, keys, node, caseId, true)
   const { county, id, shownArea } = await rowOf(ctx, whole)
-  if (!reader.sides.includes('centre')) throw cannot('WRONG_STATE', '公开什么由受理中心决定。', 'The centre decides what is published.')
-  if (shownArea === null) throw cannot('WRONG_STATE', '反映人已经撤回，不能公开。', 'It was withdrawn, and is not published.')
+  if (!reader.sides.includes('centre'))
+    throw domainError('WRONG_STATE', '公开什么由受理中心决定。', 'The centre decides what is published.')
+  if (shownArea === null) throw domainError('WRONG_STATE', '反映人已经撤回，不能公开。', 'It was withdrawn, and is not published.')
   const own = whole.rows.flatMap(({ answers }) => filesIn(answers)).map(({ fileId }) => fileId)
   const photos = await ctx.query(sql<{ fileId: string }>`
     select id as file_id from platform.file where id = any(${photoIds.filter((one) => own.includes(one))}::uuid[]) and media_type like 'image/%' order by created_at`)

@@ -6,31 +6,31 @@ import { listAgreements } from '#contract/portal/agreements'
 import { getCase, openCase } from '#contract/core/cases'
 import { getCatalogueBook, getItemRecord, putAmendment, readAmendmentFile, tryAmendment } from '#contract/public-services/catalogue'
 import { getItem, listItems } from '#contract/public-services/services'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { setClock } from '#platform'
 import { versionsOf } from '#procedures/definitions'
 import { faultInWords, type ItemRow } from '#procedures/services'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
 
 const [province, county, town, village] = ['530000000000', '532530000000', '532530102000', '532530102201']
 const allowance = 'service.old-age-allowance'
-let place: OpenTestHouse
+let testApp: TestApp
 let head: Desk
 let deputy: Desk
 
 beforeAll(async () => {
   setClock('2026-03-02T10:00:00+08:00')
-  place = await openTestHouse()
-  await fillOffices(place)
+  testApp = await createTestApp()
+  await fillOffices(testApp)
   await signInHeads()
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 /** What takes two people is done within minutes of signing in. */
 async function signInHeads() {
-  head = await deskAt(place, '杨局长', province, 'ANY', 'AGENCY_HEAD')
-  deputy = await deskAt(place, '和副局长', province, 'ANY', 'AGENCY_HEAD')
+  head = await deskAt(testApp, '杨局长', province, 'ANY', 'AGENCY_HEAD')
+  deputy = await deskAt(testApp, '和副局长', province, 'ANY', 'AGENCY_HEAD')
 }
 
 /** What is read from the exported workbook after these cells were typed over in Excel: sheet, row, head, what is typed. */
@@ -60,7 +60,7 @@ const amendment = (rows: ItemRow[], from: string, agencyId = head.organisationId
 
 async function amend(rows: ItemRow[], from: string) {
   const asked = amendment(rows, from)
-  const { items } = await agreed(deputy.person, () => head.person.call(putAmendment, asked))
+  const { items } = await withApproval(deputy.person, () => head.person.call(putAmendment, asked))
   for (const { code, version } of items) await expect.poll(() => versionsOf(code).at(-1)?.version).toBe(version)
   return items
 }
@@ -94,10 +94,10 @@ test('what is unlawful is refused by sheet, row and column, and nothing of it is
 
 test('the head of the province’s bureau amends it, from tomorrow on, and nobody else', async () => {
   const rows = await exported('高龄津贴', ['事项', 2, '状态', '暂停'])
-  const officer = await deskAt(place, '小李', province, 'ANY')
+  const officer = await deskAt(testApp, '小李', province, 'ANY')
   expect((await officer.person.refusal(putAmendment, amendment(rows, '2026-03-03'))).status).toBe(403)
   for (const [area, matter] of [[county, 'ANY'], [province, 'LABOUR'], [province]] as const) {
-    const other = await deskAt(place, '别的负责人', area, matter, 'AGENCY_HEAD')
+    const other = await deskAt(testApp, '别的负责人', area, matter, 'AGENCY_HEAD')
     const agencyId = matter === undefined ? head.organisationId : other.organisationId
     expect((await other.person.refusal(putAmendment, amendment(rows, '2026-03-03', agencyId))).code).toBe('KIND_NOT_APPLICABLE')
   }
@@ -115,7 +115,7 @@ test('a new item is listed for officials before its day, and offered from then o
     /新增“百岁慰问金”：.*法定时限：20个工作日.*增加受理条件“年满80周岁”/,
   )
   const listed = async (view: 'all' | 'offered') =>
-    (await place.stranger.call(listItems, { query: { q: 'bsww', view } })).items.map(({ status }) => status)
+    (await testApp.stranger.call(listItems, { query: { q: 'bsww', view } })).items.map(({ status }) => status)
   expect([await listed('all'), await listed('offered')]).toEqual([['AHEAD'], []])
   setClock('2026-03-03T10:00:00+08:00')
   expect(await listed('offered')).toEqual(['IN_USE'])
@@ -123,15 +123,15 @@ test('a new item is listed for officials before its day, and offered from then o
 
 test('an item is changed and then cancelled while a case runs: the case ends as it began', async () => {
   await signInHeads()
-  const counter = await deskAt(place, '罗窗口', town)
-  const examiner = await deskAt(place, '杨民政', county, 'CIVIL_AFFAIRS')
-  const decider = await deskAt(place, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
+  const counter = await deskAt(testApp, '罗窗口', town)
+  const examiner = await deskAt(testApp, '杨民政', county, 'CIVIL_AFFAIRS')
+  const decider = await deskAt(testApp, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
   const applicant = { name: '李老根', identityNumber: '530000190001010010', phone: '' }
   const answers = { applicant, account: '6230000000001234', delivery: 'ELECTRONIC' }
   const caseId = await counter.open(allowance, answers, village)
   const only = (rows: ItemRow[]) => rows.filter(({ cells }) => cells['code'] === 'old-age-allowance')
   const changed = async (column: string, text: string) => only(await exported('高龄津贴', ['事项', 2, column, text]))
-  const promised = async () => (await place.stranger.call(getItem, { params: { code: allowance } })).promised?.zh
+  const promised = async () => (await testApp.stranger.call(getItem, { params: { code: allowance } })).promised?.zh
   const was = await promised()
 
   const [mistaken, stale] = [await changed('承诺时限', '1个工作日'), await changed('状态', '暂停')]
@@ -140,7 +140,7 @@ test('an item is changed and then cancelled while a case runs: the case ends as 
   expect((await deputy.person.call(listAgreements)).others[0]?.about.zh).toMatch(
     /^自2026-03-05起.*承诺时限由“\d+个工作日”改为“1个工作日”。依据：云政务发/,
   )
-  await agreed(deputy.person, () => head.person.call(putAmendment, asked))
+  await withApproval(deputy.person, () => head.person.call(putAmendment, asked))
   await expect.poll(() => versionsOf('old-age-allowance').length).toBe(2)
   expect(await faultsOf(stale), 'a workbook that has lain about').toEqual([expect.stringContaining('现在是第2版，表里是第1版')])
   const mended = await changed('承诺时限', '3个工作日')
@@ -159,7 +159,7 @@ test('an item is changed and then cancelled while a case runs: the case ends as 
   })
   expect(late.fields[0]?.path, 'a version that never began').toBe('body.version')
   setClock('2026-03-06T10:00:00+08:00')
-  expect(await place.stranger.call(getItemRecord, { params: { code: allowance } })).toMatchObject({
+  expect(await testApp.stranger.call(getItemRecord, { params: { code: allowance } })).toMatchObject({
     status: 'CANCELLED',
     versions: [
       { version: 5, from: '2026-03-06', difference: [{ zh: '状态由“在用”改为“取消”' }] },

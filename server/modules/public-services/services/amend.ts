@@ -2,10 +2,20 @@
 import { findCatalogueKeeper } from '#modules/directory/agencies'
 import * as contract from '#contract/public-services/catalogue'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { cannot, type Context, hashOf, mustAgree, type Node, sentAgain, type Services, sql, wrong } from '#platform'
+import {
+  domainError,
+  type Context,
+  hashOf,
+  requireApproval,
+  type Node,
+  checkIdempotency,
+  type Services,
+  sql,
+  validationError,
+} from '#platform'
 import { heldAmong, itemsOn, lintItem, lintTogether, versionsOf } from '#procedures/definitions'
 import { additionOf, byItem, differenceOf, type Fault, faultInWords, type Item, itemIn, type ItemRow, placeOf } from '#procedures/services'
-import { addDays, dayOf, type Sentence } from '#rules'
+import { addDays, dayOf, type LocalizedText } from '#rules'
 import { lockCatalogue } from './editItems.ts'
 
 type Input = BodyOf<typeof contract.putAmendment>
@@ -21,7 +31,7 @@ const mostDaysAhead = 366
 async function mustKeep(ctx: Context, node: Node): Promise<void> {
   const keeper = await findCatalogueKeeper(ctx)
   if (keeper?.id === node.id && ctx.post.node.id === node.id) return
-  throw cannot(
+  throw domainError(
     'KIND_NOT_APPLICABLE',
     `事项目录全平台统一，请由${keeper?.name ?? '政务服务管理局'}的负责人或平台管理员修改。`,
     'The whole platform has one catalogue: the head of the highest bureau for government services or a top administrator amends it.',
@@ -32,7 +42,7 @@ async function mustKeep(ctx: Context, node: Node): Promise<void> {
 async function judge(ctx: Context, rows: readonly ItemRow[], from: string): Promise<Judged[]> {
   const items = byItem(rows)
   if (items.length > contract.mostItems) {
-    throw wrong('INVALID', 'body.rows', `一次最多${contract.mostItems}个事项。`, `At most ${contract.mostItems} items at a time.`)
+    throw validationError('INVALID', 'body.rows', `一次最多${contract.mostItems}个事项。`, `At most ${contract.mostItems} items at a time.`)
   }
   const codes = items.map(([row]) => row?.cells['code'] ?? '')
   const stored = await ctx.query(sql<{ item: Item }>`
@@ -63,7 +73,7 @@ async function judge(ctx: Context, rows: readonly ItemRow[], from: string): Prom
 }
 
 /** A workbook that has lain about does not put back what has changed since, and a slip in a code neither makes a new item nor overwrites another. */
-function notOfLatest(latest: Item | undefined, written: number | undefined): Sentence {
+function notOfLatest(latest: Item | undefined, written: number | undefined): LocalizedText {
   if (latest === undefined) {
     return { zh: '目录里没有这个代码。新增的事项请把版本空着。', en: 'No item has this code. For a new one leave the version empty.' }
   }
@@ -98,17 +108,17 @@ export async function putAmendment(
   const hash = hashOf(input)
   const before = await ctx.query(sql<{ code: string; version: number; hash: Buffer }>`
     select code, version, content_hash as hash from services.version where amendment_id = ${id} order by code`)
-  if (sentAgain(before[0], {}, { hash }) !== undefined) return { items: before.map(({ code, version }) => ({ code, version })) }
+  if (checkIdempotency(before[0], {}, { hash }) !== undefined) return { items: before.map(({ code, version }) => ({ code, version })) }
   const { from, source, rows } = input
   const judged = await judge(ctx, rows, from)
   const fault = judged.flatMap(({ faults }) => faults.map(faultInWords))[0]
-  if (fault !== undefined) throw wrong('INVALID', 'body.rows', fault.zh, fault.en)
+  if (fault !== undefined) throw validationError('INVALID', 'body.rows', fault.zh, fault.en)
   const changed = judged.flatMap(({ next, ...rest }) => (next === undefined ? [] : { ...rest, next }))
   if (changed.length === 0)
-    throw wrong('INVALID', 'body.rows', '这些事项和目录里的一样，没有要改的。', 'These items say what the catalogue says.')
+    throw validationError('INVALID', 'body.rows', '这些事项和目录里的一样，没有要改的。', 'These items say what the catalogue says.')
   mustLieAhead(from, dayOf(ctx.now), changed)
   const items = changed.map(({ next }) => next).toSorted((a, b) => (a.code < b.code ? -1 : 1))
-  await mustAgree(ctx, services, {
+  await requireApproval(ctx, services, {
     operation: contract.putAmendment,
     needs: 'change:agency',
     node,
@@ -127,11 +137,16 @@ export async function putAmendment(
 /** On the day of a version that has not begun another may begin, and takes its place: so a mistake is put right before anybody meets it. An item is stopped on any day. */
 function mustLieAhead(from: string, today: string, changed: readonly Judged[]): void {
   if (from <= today || from > addDays(today, mostDaysAhead)) {
-    throw wrong('INVALID', 'body.from', '生效日最早是明天，最晚是一年以后。', 'It begins tomorrow at the earliest, and within a year.')
+    throw validationError(
+      'INVALID',
+      'body.from',
+      '生效日最早是明天，最晚是一年以后。',
+      'It begins tomorrow at the earliest, and within a year.',
+    )
   }
   const later = changed.find(({ latest, next }) => next?.status === 'IN_USE' && latest !== undefined && latest.from > from)?.latest
   if (later === undefined) return
-  throw wrong(
+  throw validationError(
     'INVALID',
     'body.from',
     `“${later.name.zh}”已有${later.from}生效的版本，新版本不能比它早。`,
@@ -140,7 +155,7 @@ function mustLieAhead(from: string, today: string, changed: readonly Judged[]): 
 }
 
 /** Every change, for whoever agrees. */
-function inWords({ from, source }: Input, changed: readonly (Judged & { next: Item })[]): Sentence {
+function inWords({ from, source }: Input, changed: readonly (Judged & { next: Item })[]): LocalizedText {
   const zh = changed.map(
     ({ next, latest, difference }) =>
       `${latest ? '' : '新增'}“${(latest ?? next).name.zh}”：${difference.map((one) => one.zh).join('；')}。`,

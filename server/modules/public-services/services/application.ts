@@ -1,9 +1,9 @@
 /** What is checked when an item is applied for or the application is corrected, beyond what its form can say. */
 import { isDeepStrictEqual } from 'node:util'
 import { findTopArea } from '#modules/directory/agencies'
-import { type Consequences, decidedAbove, type EntryRow, type Whole } from '#modules/core/cases'
+import { type StepHooks, decidedAbove, type EntryRow, type CaseDetail } from '#modules/core/cases'
 import { areaLevels } from '#contract/directory/areas'
-import { type Context, wrong } from '#platform'
+import { type Context, validationError } from '#platform'
 import { ageOn, type Answers, dueAfter, given, isPerson, peopleIn, timeOf } from '#procedures'
 import { findItem, findLife, versionsOf } from '#procedures/definitions'
 import { mendingSteps } from '#procedures/services'
@@ -16,7 +16,7 @@ import { refuseFlood } from './homeVisits.ts'
 /** Source: 民法典 17. */
 const ofAge = 18
 
-const amiss = (key: string, zh: string, en: string) => wrong('INVALID', `body.answers.${key}`, zh, en)
+const amiss = (key: string, zh: string, en: string) => validationError('INVALID', `body.answers.${key}`, zh, en)
 
 const longestName = 60
 
@@ -86,7 +86,7 @@ function refuseOutOfUse(code: string, version: number, on: string, at: string, w
   const asOfDay = items.map((item) => versionsOf(item.code).findLast(({ from }) => from <= on))
   const isOut = [...items, ...asOfDay].some((item) => item?.status !== 'IN_USE' || (item.example === true && !withExamples))
   if (filledIn === undefined || filledIn.from > on || items.length === 0 || isOut)
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.procedure',
       '这个事项现在不受理，请重新查找，或问村服务站。',
@@ -95,11 +95,16 @@ function refuseOutOfUse(code: string, version: number, on: string, at: string, w
   if (ended === undefined) return
   // One that was replaced before it began never counted.
   if (ended <= filledIn.from || (dueAfter(ended, timeOf('SVC-COUNTER.former', { on, at }), [], at)?.day ?? on) < on)
-    throw wrong('INVALID', 'body.version', '这件事的办理办法已经更新，请重新打开再填。', 'This procedure has changed; open it again.')
+    throw validationError(
+      'INVALID',
+      'body.version',
+      '这件事的办理办法已经更新，请重新打开再填。',
+      'This procedure has changed; open it again.',
+    )
 }
 
 /** There is one correction. At a counter papers may have been handed over; from a phone, nothing changed means nothing came. @throws DomainError INVALID */
-function refuseUnchanged({ defined, rows: [first] }: Whole, [taken]: readonly EntryRow[]): void {
+function refuseUnchanged({ defined, rows: [first] }: CaseDetail, [taken]: readonly EntryRow[]): void {
   const form = defined.forms[defined.opens.form] ?? {}
   if (
     taken?.step !== 'correct' ||
@@ -115,7 +120,7 @@ function refuseUnchanged({ defined, rows: [first] }: Whole, [taken]: readonly En
 }
 
 /** An item is never decided below its level, which the top agency would do in an installation without that level. @throws DomainError NO_OFFICE */
-async function refuseAboveServedArea(ctx: Context, { code, version }: Whole['defined'], { parts }: Answers): Promise<void> {
+async function refuseAboveServedArea(ctx: Context, { code, version }: CaseDetail['defined'], { parts }: Answers): Promise<void> {
   const chosen = findLife(code, version)?.parts.filter(({ item }) => Array.isArray(parts) && parts.includes(item.code))
   const items = chosen?.map(({ item }) => item) ?? [findItem(code, version) ?? []].flat()
   const levels = items.map(({ level }) => level).filter((level) => level === 'PREFECTURE' || level === 'PROVINCE')
@@ -124,7 +129,7 @@ async function refuseAboveServedArea(ctx: Context, { code, version }: Whole['def
   if (top !== undefined && levels.some((level) => areaLevels.indexOf(level) < areaLevels.indexOf(top.level))) throw decidedAbove()
 }
 
-export const ofApplications: Partial<Consequences> = {
+export const ofApplications: Partial<StepHooks> = {
   async opens(ctx, { demo }, { defined, areaCode = '', atOffice, on }, said) {
     refuseOutOfUse(defined.code, defined.version, on, areaCode.slice(0, 6), demo)
     refuseUnfit(said, areaCode, on)
@@ -163,7 +168,7 @@ export const ofApplications: Partial<Consequences> = {
   },
 }
 
-export const ofMandates: Partial<Consequences> = {
+export const ofMandates: Partial<StepHooks> = {
   async opens(ctx, _lent, { defined, atOffice, on }, { applicant }) {
     if (!atOffice) await refuseFlood(ctx, defined.code)
     if (isPerson(applicant) && ageOn(applicant.identityNumber, on) < ofAge)

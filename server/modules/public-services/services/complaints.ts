@@ -1,19 +1,19 @@
 /** 办事投诉: whoever has to answer it may read the case it is about meanwhile, if it is the complainant's own; who handled that case is kept out. */
-import { type Consequences, holdsPhone, letLook, numberMeant, readShown } from '#modules/core/cases'
+import { type StepHooks, holdsPhone, letLook, numberMeant, readShown } from '#modules/core/cases'
 import { numberInParts } from '#contract/core/cases'
-import { cannot, sql, wrong } from '#platform'
+import { domainError, sql, validationError } from '#platform'
 import { belongsTo, isChosen, peopleIn } from '#procedures'
 
 /** The same for a case of somebody else and for one that does not exist. */
 const notTheirs = () =>
-  wrong(
+  validationError(
     'INVALID',
     'body.answers.number',
     '您的办件里没有这个编号。请核对，或用办事时留的手机号登录；也可以不填，把事情写在经过里。',
     'No case of yours has this number. Check it, or sign in with the telephone you gave; or leave it out and say which it was.',
   )
 
-export const ofComplaints: Partial<Consequences> = {
+export const ofComplaints: Partial<StepHooks> = {
   async opens(ctx, keys, { areaCode = '', atOffice }, { number: typed }) {
     if (typeof typed !== 'string') return {}
     const number = (await numberMeant(ctx, typed)).replaceAll(/[\s-]/g, '')
@@ -26,14 +26,14 @@ export const ofComplaints: Partial<Consequences> = {
     const isService = belongsTo(defined) === 'place' && defined.sides[String(defined.opens.by)] === 'applicant'
     if (!isTheirs || !isService || (defined.sealed ?? defined.voluntary) === true) throw notTheirs()
     if (county !== areaCode.slice(0, 6))
-      throw wrong('INVALID', 'body.areaCode', '请选那件事所在的县。', 'Choose the county in which that case runs.')
+      throw validationError('INVALID', 'body.areaCode', '请选那件事所在的县。', 'Choose the county in which that case runs.')
     const handlers = [...new Set(rows.flatMap(({ nodeId, accountId }) => (nodeId === null ? [] : (accountId ?? []))))]
     return { handlers, about: { entryId: id, name: `${defined.words.zh}（${numberInParts(number)}）`, organisationId: receivedBy } }
   },
   async moved(ctx, _keys, { life, county, id, closedOn }, [taken]) {
     // The counter that wrote it down may be the one that is complained of.
     if (taken?.step === 'withdraw' && taken.nodeId !== null)
-      throw cannot(
+      throw domainError(
         'NOT_ALLOWED',
         '投诉只能由本人撤回：用手机，或凭回执上的查询码。',
         'Only they withdraw it: by phone, or with the code on the receipt.',

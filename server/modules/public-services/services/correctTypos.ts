@@ -1,13 +1,13 @@
 /** 更正笔误: what makes a slip of the pen, and what follows when one is mended. */
-import { type Consequences, readShown, type Whole } from '#modules/core/cases'
+import { type StepHooks, readShown, type CaseDetail } from '#modules/core/cases'
 import { findCertificate, reissue } from '#modules/core/certificates'
-import { type Context, wrong } from '#platform'
+import { type Context, validationError } from '#platform'
 import { amissIn, type Answers, isChosen, isPerson, subjectOf } from '#procedures'
 import { mendingSteps } from '#procedures/services'
 import { dayOf } from '#rules'
 import { against, forSameChild } from './earlier.ts'
 
-const amiss = (key: string, zh: string, en: string) => wrong('INVALID', `body.answers.${key}`, zh, en)
+const amiss = (key: string, zh: string, en: string) => validationError('INVALID', `body.answers.${key}`, zh, en)
 
 const textOf = (answer: unknown): string => (isPerson(answer) ? answer.name : typeof answer === 'string' ? answer : '')
 
@@ -28,7 +28,7 @@ function isWithin(one: readonly string[], other: readonly string[], most: number
 }
 
 /** The mended answer, and how it read. @throws DomainError INVALID at the question */
-export async function mendedIn(ctx: Context, whole: Whole, step: string, said: Answers): Promise<Answers> {
+export async function mendedIn(ctx: Context, whole: CaseDetail, step: string, said: Answers): Promise<Answers> {
   const { defined, life } = whole
   const [key, text] = [textOf(said['slip']), textOf(said['mended']).trim()]
   const { applicant, childName, childBorn, [key]: before } = life.answers
@@ -63,7 +63,7 @@ export async function mendedIn(ctx: Context, whole: Whole, step: string, said: A
  * One slip, or two in more than four characters. They are measured against what the applicant said, also in one thing in life, so that no row of slips
  * leads to another name. @throws DomainError INVALID at the question
  */
-export const refuseMoreThanSlip: Consequences['moved'] = async (ctx, keys, whole, [taken]) => {
+export const refuseMoreThanSlip: StepHooks['moved'] = async (ctx, keys, whole, [taken]) => {
   if (taken === undefined || !mendingSteps.includes(taken.step)) return
   const key = textOf(taken.answers['slip'])
   const { life } = whole.life.answers
@@ -80,7 +80,7 @@ export const refuseMoreThanSlip: Consequences['moved'] = async (ctx, keys, whole
 }
 
 /** What was mended in a case, by its questions. */
-export const mendsIn = ({ rows }: Whole): Answers =>
+export const mendsIn = ({ rows }: CaseDetail): Answers =>
   Object.fromEntries(
     rows
       .filter(({ step }) => mendingSteps.includes(step))
@@ -88,7 +88,7 @@ export const mendsIn = ({ rows }: Whole): Answers =>
   )
 
 /** The certificate with the slip in it is void. A child has no number that would keep it apart from its twin. @throws DomainError INVALID, WRONG_STATE */
-export const issueMended: Consequences['moved'] = async (ctx, _keys, whole, [taken]) => {
+export const issueMended: StepHooks['moved'] = async (ctx, _keys, whole, [taken]) => {
   const certificate = taken?.step === 'mendIssued' ? await findCertificate(ctx, whole) : undefined
   if (taken === undefined || certificate === undefined) return
   const isOfChild = 'childName' in taken.answers && subjectOf(whole.life.answers)?.[0] === 'childName'

@@ -4,7 +4,7 @@ import { actsAsCounty } from '#modules/directory/areas'
 import { agenciesWithStranded } from '#modules/core/cases'
 import type * as contract from '#contract/directory/directory'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
-import { type Context, sql, wrongCursor } from '#platform'
+import { type Context, sql, invalidCursor } from '#platform'
 import { itemsOn } from '#procedures/definitions'
 import { dayOf } from '#rules'
 
@@ -18,7 +18,7 @@ export async function listDirectory(
   ctx: Context,
   { q, kind, view, id, cursor = '0', limit }: QueryOf<typeof contract.listDirectory>,
 ): Promise<Directory> {
-  if (!/^\d{1,6}$/.test(cursor)) throw wrongCursor()
+  if (!/^\d{1,6}$/.test(cursor)) throw invalidCursor()
   const conditions = [
     sql`g.closed_on is null`,
     ...(q === undefined ? [] : [sql`position(lower(${q}) in lower(concat_ws(' ', g.name, area.name, area.pinyin, area.initials))) > 0`]),

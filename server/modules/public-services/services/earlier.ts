@@ -1,7 +1,7 @@
 /** What an office must know of a person's other cases before it grants. Asked of offices alone: whoever types a stranger's number learns nothing. */
-import { casesOfPerson, type Consequences, type Whole } from '#modules/core/cases'
+import { casesOfPerson, type StepHooks, type CaseDetail } from '#modules/core/cases'
 import { numberInParts } from '#contract/core/cases'
-import { cannot, type Context, inTurn, type RawBuilder, sql } from '#platform'
+import { domainError, type Context, advisoryLock, type RawBuilder, sql } from '#platform'
 import { type Answers, subjectOf, timeOf } from '#procedures'
 import { findItem } from '#procedures/definitions'
 import { pastCodeOf } from '#procedures/services'
@@ -18,26 +18,26 @@ function back({ now }: Context, at: string, what: 'untrue' | 'paid'): string {
   return addDays(on, -timeOf(`SVC-EARLIER.${what}`, { on, at }).n)
 }
 
-const hashIn = ({ county, id }: Whole, field: string) =>
+const hashIn = ({ county, id }: CaseDetail, field: string) =>
   sql<{ hash: Buffer }>`select identity_hash as hash from cases.concerned where county = ${county} and case_id = ${id} and field = ${field}`
 
-async function numbersOf(ctx: Context, whole: Whole, field: string, which: RawBuilder<unknown>): Promise<string[]> {
+async function numbersOf(ctx: Context, whole: CaseDetail, field: string, which: RawBuilder<unknown>): Promise<string[]> {
   const found = await casesOfPerson(ctx, sql`array(${hashIn(whole, field)})`, sql`k.id <> ${whole.id} and ${which}`)
   return found.map(({ number }) => numberInParts(number))
 }
 
 /** Numbers of the other cases of this item, running or granted, that name its child. */
-export const forSameChild = (ctx: Context, whole: Whole): Promise<string[]> =>
+export const forSameChild = (ctx: Context, whole: CaseDetail): Promise<string[]> =>
   numbersOf(ctx, whole, 'childName', sql`k.procedure = ${whole.procedure} and (k.closed_on is null or ${isGranted})`)
 
 /**
  * Numbers of the cases that speak against a grant: the same was granted for the same child, deceased or applicant, or the death was certified of the
  * applicant, or of the child that is to be paid for.
  */
-export async function against(ctx: Context, whole: Whole): Promise<{ twins: string[]; deaths: string[] }> {
+export async function against(ctx: Context, whole: CaseDetail): Promise<{ twins: string[]; deaths: string[] }> {
   const [field = ''] = subjectOf(whole.life.answers) ?? []
   // Two heads who grant at the same moment: the second sees the first.
-  await inTurn(ctx, `grant ${whole.procedure} ${(await ctx.find(hashIn(whole, field)))?.hash.toString('hex')}`)
+  await advisoryLock(ctx, `grant ${whole.procedure} ${(await ctx.find(hashIn(whole, field)))?.hash.toString('hex')}`)
   // Money is asked about for longer; anything else only where both ran side by side.
   const { code = '', pays } = findItem(whole.procedure, whole.version) ?? {}
   const since = pays ? back(ctx, whole.county, 'paid') : whole.openedOn
@@ -53,14 +53,14 @@ export async function against(ctx: Context, whole: Whole): Promise<{ twins: stri
 }
 
 /** What a head has seen when they say why it is granted all the same; whatever comes later is asked about again. @throws DomainError WRONG_STATE */
-export async function seenAgainst(ctx: Context, whole: Whole): Promise<Answers> {
+export async function seenAgainst(ctx: Context, whole: CaseDetail): Promise<Answers> {
   const seen = Object.values(await against(ctx, whole)).flat()
   if (seen.length > 0) return { despite: seen.join('、') }
-  throw cannot('WRONG_STATE', '没有查到重复的办件，可以直接决定。', 'No other case speaks against it; just decide.')
+  throw domainError('WRONG_STATE', '没有查到重复的办件，可以直接决定。', 'No other case speaks against it; just decide.')
 }
 
 /** @throws DomainError WRONG_STATE, which takes the step back */
-export const refuseByEarlier: Consequences['moved'] = async (ctx, _keys, whole, [taken]) => {
+export const refuseByEarlier: StepHooks['moved'] = async (ctx, _keys, whole, [taken]) => {
   const onPromise = taken?.step === 'accept' && taken.state === 'CHECKING'
   if (!onPromise && taken?.step !== 'grant') return
   const wasUntrue = sql`c.field = 'applicant' and k.state = 'REVOKED' and k.closed_on >= ${back(ctx, whole.county, 'untrue')}`
@@ -76,16 +76,16 @@ export const refuseByEarlier: Consequences['moved'] = async (ctx, _keys, whole, 
   const [zh, en] = onPromise
     ? ['请用“按一般程序受理”，或不予受理', 'Use “Accept the usual way”, or do not accept it']
     : ['请不予批准，或先办“说明为什么仍可批准”', 'Refuse it, or first use “Say why it can still be granted”']
-  throw cannot('WRONG_STATE', `${why.zh}（${why.numbers.join('、')}）。${zh}。`, `${why.en} (${why.numbers.join(', ')}). ${en}.`)
+  throw domainError('WRONG_STATE', `${why.zh}（${why.numbers.join('、')}）。${zh}。`, `${why.en} (${why.numbers.join(', ')}). ${en}.`)
 }
 
 /** What is still looked back on is not erased: that would open the way to a second payment. @throws DomainError WRONG_STATE */
-export const refuseErasing: Consequences['erased'] = async (ctx, { county, id }) => {
+export const refuseErasing: StepHooks['erased'] = async (ctx, { county, id }) => {
   const { procedure, version, paid, untrue } = await ctx.get(sql<{ procedure: string; version: number; paid: boolean; untrue: boolean }>`
     select procedure, version, (${isGranted} or ${wasDone}) and closed_on >= ${back(ctx, county, 'paid')} as paid,
       state = 'REVOKED' and closed_on >= ${back(ctx, county, 'untrue')} as untrue from cases.case k where county = ${county} and id = ${id}`)
   if (untrue || (paid && findItem(procedure.replace(pastCodeOf(''), 'service.'), version)?.pays))
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '发过钱或因承诺不实撤销的办件，还要用来核对新的申请，核对期过后才能删除。',
       'New applications are still compared with what was paid, or revoked as untrue; erase it once that time is over.',

@@ -2,14 +2,14 @@
 import { hash } from 'node:crypto'
 import type * as contract from '#contract/directory/directory'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { type Context, DomainError, hashOf, idOf, inTurn, type Node, type Services, sql, wrong } from '#platform'
+import { type Context, DomainError, hashOf, idOf, advisoryLock, type Node, type Services, sql, validationError } from '#platform'
 import { heldAmong, isPartOfLife, lintItem, versionsOf, itemsOn } from '#procedures/definitions'
 import { applyChanges, differenceOf, type Item, type ItemChanges, itemLevels, itemStatuses, itemTypes } from '#procedures/services'
-import { addDays, dayOf, type Sentence } from '#rules'
+import { addDays, dayOf, type LocalizedText } from '#rules'
 import { holdWritten } from './versions.ts'
 
 /** Serialises amendments until the transaction ends. */
-export const lockCatalogue = (ctx: Context) => inTurn(ctx, 'amending the catalogue')
+export const lockCatalogue = (ctx: Context) => advisoryLock(ctx, 'amending the catalogue')
 
 /** The latest version of every item but the examples, by code. Read from the table, since another process may just have written one. */
 export async function listLatestItems(ctx: Context): Promise<Map<string, Item>> {
@@ -36,7 +36,7 @@ export interface ItemPlan {
   item: Item
   isChanged: boolean
   /** By the fields of `Item`. */
-  faults: { field: string; says: Sentence }[]
+  faults: { field: string; says: LocalizedText }[]
 }
 
 /** @param catalogue from `listLatestItems` @returns a function that says what changes would make of an item, and writes nothing */
@@ -86,10 +86,10 @@ export async function putItem(
   for (const [field, options] of choices) {
     const value = changes[field]
     if (value !== undefined && !(options as readonly string[]).includes(value))
-      throw wrong('INVALID', `body.${field}`, `请从这些值中选择：${options.join('、')}。`, `Choose one of ${options.join(', ')}.`)
+      throw validationError('INVALID', `body.${field}`, `请从这些值中选择：${options.join('、')}。`, `Choose one of ${options.join(', ')}.`)
   }
   if (versionsOf(code)[0]?.example === true)
-    throw wrong('INVALID', 'params.code', '示例事项不能修改，请新增事项。', 'An example cannot be changed. Add a new item.')
+    throw validationError('INVALID', 'params.code', '示例事项不能修改，请新增事项。', 'An example cannot be changed. Add a new item.')
   await lockCatalogue(ctx)
   const catalogue = await listLatestItems(ctx)
   const latest = catalogue.get(code)
@@ -99,7 +99,7 @@ export async function putItem(
     if (latest?.version !== version) throw new DomainError(version === undefined ? 'ID_TAKEN' : 'STALE_VERSION')
     const [fault] = faults
     if (fault !== undefined)
-      throw wrong('INVALID', `${fault.field === 'code' ? 'params' : 'body'}.${fault.field}`, fault.says.zh, fault.says.en)
+      throw validationError('INVALID', `${fault.field === 'code' ? 'params' : 'body'}.${fault.field}`, fault.says.zh, fault.says.en)
     await writeItems(ctx, services, top, [item], '管理员修改')
   }
   return { version: item.version, from: item.from }

@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import { spell } from '#modules/directory/areas'
 import type { QueryOf } from '#contract/operation'
 import type { ItemRow, listItems } from '#contract/public-services/services'
-import { wrongCursor } from '#platform'
+import { invalidCursor } from '#platform'
 import { type Findable, findable, findAmong } from '#procedures'
 import { itemsOn, livesOn, versionsOf } from '#procedures/definitions'
 import { type Item, type Life, procedureCodeOf } from '#procedures/services'
@@ -94,7 +94,7 @@ export function pageIn(
   rows: readonly Row[],
   { cursor = '0', limit }: Pick<Query, 'cursor' | 'limit'>,
 ): { items: Row[]; next: string | null } {
-  if (!/^\d{1,6}$/.test(cursor)) throw wrongCursor()
+  if (!/^\d{1,6}$/.test(cursor)) throw invalidCursor()
   const end = Number(cursor) + limit
   return { items: rows.slice(Number(cursor), end), next: end < rows.length ? String(end) : null }
 }

@@ -2,7 +2,7 @@
 import { listAgencyRecords, listAnswering, receiverOf } from '#modules/directory/agencies'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type { getItem } from '#contract/public-services/services'
-import { type Context, DomainError, type Sentence, sql } from '#platform'
+import { type Context, DomainError, type LocalizedText, sql } from '#platform'
 import { timeInWords } from '#procedures'
 import { findItem, findLife } from '#procedures/definitions'
 import { daysOf, deliveries, holderOf, type Item, papersOf, procedureCodeOf, specialLinks } from '#procedures/services'
@@ -10,7 +10,7 @@ import { rowOf } from './find.ts'
 
 type Guide = ReturnsOf<typeof getItem>
 
-function sparedBy({ heldBy, issuedBy }: ReturnType<typeof papersOf>[number]): Sentence | null {
+function sparedBy({ heldBy, issuedBy }: ReturnType<typeof papersOf>[number]): LocalizedText | null {
   if (issuedBy !== undefined) return { zh: `一起办的“${issuedBy.zh}”会出具，不用交。`, en: `“${issuedBy.en}”, done with it, issues this.` }
   if (heldBy === undefined) return null
   const { zh, en } = holderOf(heldBy)

@@ -3,11 +3,11 @@
  * that name a house, and from the cases of those who gave them. Nothing says where the agent was, or when.
  */
 import { andSucceeded } from '#modules/directory/agencies'
-import { type Consequences, listedIn, listHeld, refuseTooMany } from '#modules/core/cases'
+import { type StepHooks, listedIn, listHeld, refuseTooMany } from '#modules/core/cases'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import type { listRound as operation } from '#contract/public-services/services'
-import { type Context, type Node, type Sentence, type Services, sql, type TasksOf } from '#platform'
+import { type Context, type Node, type LocalizedText, type Services, sql, type TasksOf } from '#platform'
 import type { Answers } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 
@@ -56,7 +56,7 @@ const findErrands = (ctx: Context, { id }: Node): Promise<Found[]> =>
 const text = (answer: unknown): string => (typeof answer === 'string' ? answer : '')
 
 /** What is asked for, missing or held, in the words of whoever said so. */
-function whatOf({ errand, state, procedure, version }: Found, said: Answers): Sentence {
+function whatOf({ errand, state, procedure, version }: Found, said: Answers): LocalizedText {
   if (errand === 'COLLECT' && state !== 'CORRECTING') {
     const { options = {} } = findProcedure(procedure, version)?.forms['apply']?.['lacking'] ?? {}
     const papers = [said['lacking']].flat().flatMap((key) => options[text(key)] ?? [])
@@ -94,7 +94,7 @@ export async function refuseFlood(ctx: Context, procedure: string): Promise<void
   }))
 }
 
-export const ofHomeVisits: Partial<Consequences> = {
+export const ofHomeVisits: Partial<StepHooks> = {
   async opens(ctx, _keys, { defined, atOffice }) {
     if (!atOffice) await refuseFlood(ctx, defined.code)
     return {}

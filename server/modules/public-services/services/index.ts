@@ -1,5 +1,5 @@
 /** Services 政务服务: the catalogue of items, and what their cases need beside the engine: who may apply, mandates, and the parts of one thing in life. */
-import { consequences } from '#modules/core/cases'
+import { stepHooks } from '#modules/core/cases'
 import type { Module } from '#platform'
 import { ofApplications, ofMandates } from './application.ts'
 import { ofComplaints } from './complaints.ts'
@@ -27,10 +27,10 @@ export const services: Module = {
   tasks: roundToGo,
   jobs: (lent) => [advanceLives(lent)],
   provides() {
-    for (const kind of ['service', 'life']) consequences.set(kind, ofApplications)
-    consequences.set('past', { erased: refuseErasing })
-    consequences.set('mandate', ofMandates)
-    consequences.set('home-visit', ofHomeVisits)
-    consequences.set('service-complaint', ofComplaints)
+    for (const kind of ['service', 'life']) stepHooks.set(kind, ofApplications)
+    stepHooks.set('past', { erased: refuseErasing })
+    stepHooks.set('mandate', ofMandates)
+    stepHooks.set('home-visit', ofHomeVisits)
+    stepHooks.set('service-complaint', ofComplaints)
   },
 }

@@ -1,6 +1,6 @@
 /** One thing in life 一件事: once it is accepted, each of its items is begun as soon as it can be, and it is done when each has its answer. */
 import { randomUUID } from 'node:crypto'
-import { letLook, moveByItself, openFrom, readWhole, type Whole } from '#modules/core/cases'
+import { letLook, moveByItself, openFrom, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { addJob, type Context, type Job, type Projection, type Services, sql } from '#platform'
 import { type Answers, given, kindOf, stateOf } from '#procedures'
 import { findItem, findLife, findProcedure } from '#procedures/definitions'
@@ -9,11 +9,12 @@ import { dayOf } from '#rules'
 import { mendsIn } from './correctTypos.ts'
 
 /** Those that were asked for. */
-const partsIn = ({ procedure, version, life }: Whole): Part[] =>
+const partsIn = ({ procedure, version, life }: CaseDetail): Part[] =>
   findLife(procedure, version)?.parts.filter(({ item }) => (life.answers['parts'] as string[]).includes(item.code)) ?? []
 
 /** The item of a case, or those of one thing in life. */
-export const itemsIn = (whole: Whole): Item[] => [findItem(whole.procedure, whole.version) ?? partsIn(whole).map(({ item }) => item)].flat()
+export const itemsIn = (whole: CaseDetail): Item[] =>
+  [findItem(whole.procedure, whole.version) ?? partsIn(whole).map(({ item }) => item)].flat()
 
 const name = 'services.advanceLives'
 
@@ -40,12 +41,12 @@ export const advanceLives = (keys: Services): Job => ({
   name,
   async work(ctx, payload) {
     const { county, id } = payload as { county: string; id: string }
-    const whole = await readWhole(ctx, keys, sql`k.county = ${county} and k.id = ${id}`, true)
+    const whole = await readCaseDetail(ctx, keys, sql`k.county = ${county} and k.id = ${id}`, true)
     if (stateOf(whole.life) === 'RUNNING') await advance(ctx, keys, whole)
   },
 })
 
-async function advance(ctx: Context, keys: Services, whole: Whole): Promise<void> {
+async function advance(ctx: Context, keys: Services, whole: CaseDetail): Promise<void> {
   const parts = partsIn(whole)
   const begun = await ctx.query(sql<{ id: string; procedure: string; version: number; state: string }>`
     select id, procedure, version, state from cases.case where county = ${whole.county} and about_id = ${whole.id}`)
@@ -68,11 +69,12 @@ async function advance(ctx: Context, keys: Services, whole: Whole): Promise<void
 }
 
 /** Its department is told only what it asks itself, and need not accept it again. @param begun the items before it: what was mended there holds here */
-async function begin(ctx: Context, keys: Services, whole: Whole, item: Item, begun: readonly { id: string }[]): Promise<void> {
+async function begin(ctx: Context, keys: Services, whole: CaseDetail, item: Item, begun: readonly { id: string }[]): Promise<void> {
   const defined = findProcedure(procedureCodeOf(item.code), item.version)
   if (defined === undefined) throw new Error(`no item ${item.code} ${item.version}`)
   const { situations = [], delivery, ...said } = whole.life.answers as Answers & { situations?: string[] }
-  for (const { id } of begun) Object.assign(said, mendsIn(await readWhole(ctx, keys, sql`k.county = ${whole.county} and k.id = ${id}`)))
+  for (const { id } of begun)
+    Object.assign(said, mendsIn(await readCaseDetail(ctx, keys, sql`k.county = ${whole.county} and k.id = ${id}`)))
   const own = {
     ...said,
     situations: situations.filter((key) => Object.hasOwn(item.situations ?? {}, key)),

@@ -1,28 +1,34 @@
 /** 帮办代办: a station acts for somebody who is not there only within a mandate of theirs, and each time it does, their log says so. */
 import { randomUUID } from 'node:crypto'
 import { andSucceeded } from '#modules/directory/agencies'
-import { type Consequences, moveByItself, readWhole, type Whole } from '#modules/core/cases'
+import { type StepHooks, moveByItself, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { numberInParts } from '#contract/core/cases'
-import { type Context, type Services, sql, wrong } from '#platform'
+import { type Context, type Services, sql, validationError } from '#platform'
 import { isPerson, stateOf } from '#procedures'
 import { itemsIn } from './lifeEvents.ts'
 
 /** It held on the day of the act and has not been ended since: a device can say any day, and what has ended takes no line in its log. */
-const heldOn = ({ rows, life }: Whole, day: string): boolean =>
+const heldOn = ({ rows, life }: CaseDetail, day: string): boolean =>
   stateOf(life) === 'IN_FORCE' && rows.some(({ step, on }) => step === 'agree' && on <= day) && day <= String(life.answers['until'])
 
 /** @throws DomainError INVALID with what is lacking */
-async function mandateFor(ctx: Context, keys: Pick<Services, 'secrets'>, whole: Whole, stationId: string, day: string): Promise<Whole> {
+async function mandateFor(
+  ctx: Context,
+  keys: Pick<Services, 'secrets'>,
+  whole: CaseDetail,
+  stationId: string,
+  day: string,
+): Promise<CaseDetail> {
   const { applicant } = whole.life.answers
   const hashes = keys.secrets.lookups('identity', isPerson(applicant) ? applicant.identityNumber : '')
   const found = await ctx.query(sql<{ county: string; id: string }>`
     select k.county, k.id from cases.concerned c join cases.case k on k.county = c.county and k.id = c.case_id
     where c.identity_hash = any(${hashes}::bytea[]) and k.procedure = 'mandate' and k.received_by = any(${andSucceeded(stationId)}) and k.state <> 'ASKED'
     order by k.closed_on desc nulls first limit 20`)
-  const all: Whole[] = []
-  for (const { county, id } of found) all.push(await readWhole(ctx, keys, sql`k.county = ${county} and k.id = ${id}`, true))
+  const all: CaseDetail[] = []
+  for (const { county, id } of found) all.push(await readCaseDetail(ctx, keys, sql`k.county = ${county} and k.id = ${id}`, true))
   const held = all.filter((one) => heldOn(one, day))
-  const covers = ({ life }: Whole) =>
+  const covers = ({ life }: CaseDetail) =>
     itemsIn(whole).every(({ matter }) => matter === 'ANY' || (life.answers['matters'] as string[]).includes(matter))
   const mandate = held.find(covers)
   if (mandate !== undefined) return mandate
@@ -32,7 +38,7 @@ async function mandateFor(ctx: Context, keys: Pick<Services, 'secrets'>, whole: 
       : all.some(({ rows }) => rows.some(({ step }) => step === 'agree'))
         ? ['这个人的委托已经结束', 'Their mandate has ended']
         : ['这个人没有委托本站代办', 'They have given this station no mandate']
-  throw wrong(
+  throw validationError(
     'INVALID',
     'body.answers.mandated',
     `${zh}。请先办新的委托，或请本人、家人来办。`,
@@ -40,7 +46,7 @@ async function mandateFor(ctx: Context, keys: Pick<Services, 'secrets'>, whole: 
   )
 }
 
-export const actByMandate: Consequences['moved'] = async (ctx, keys, whole, added) => {
+export const actByMandate: StepHooks['moved'] = async (ctx, keys, whole, added) => {
   const [opening] = whole.rows
   // The parts of one thing in life are begun by the platform.
   const isOpened = added.length === 0 && whole.life.answers['life'] === undefined

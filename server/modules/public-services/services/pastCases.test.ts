@@ -9,7 +9,7 @@ import { getCasePaper } from '#contract/core/caseDocuments'
 import * as cases from '#contract/core/cases'
 import { countCases } from '#contract/portal/overview'
 import { listPastSheets, mostPastRows, putPastCases, undoPastSheet } from '#contract/public-services/pastCases'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { sql } from '#platform'
 import { answersIn, type Cell, headOf, inParts, type SheetRow } from '#procedures'
 import { pastColumns } from '#procedures/services'
@@ -20,20 +20,20 @@ const size = Number(process.env['PAST_ROWS'] ?? 600)
 const timeout = 30_000 + size * 10
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
 const today = dayOf(new Date())
-let place: OpenTestHouse
+let testApp: TestApp
 let at: Record<'head' | 'officer' | 'chief' | 'government', Desk>
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await fillOffices(place)
+  testApp = await createTestApp()
+  await fillOffices(testApp)
   at = {
-    head: await deskAt(place, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
-    officer: await deskAt(place, '杨民政', county, 'CIVIL_AFFAIRS'),
-    chief: await deskAt(place, '镇主任', town, undefined, 'AGENCY_HEAD'),
-    government: await deskAt(place, '县长', county, undefined, 'AGENCY_HEAD'),
+    head: await deskAt(testApp, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
+    officer: await deskAt(testApp, '杨民政', county, 'CIVIL_AFFAIRS'),
+    chief: await deskAt(testApp, '镇主任', town, undefined, 'AGENCY_HEAD'),
+    government: await deskAt(testApp, '县长', county, undefined, 'AGENCY_HEAD'),
   }
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 /** Of somebody nobody can be: no place has this code. */
 function identityOf(n: number): string {
@@ -87,7 +87,7 @@ async function send({ person, organisationId }: Desk, rows: readonly SheetRow[],
 const tally = (verdicts: readonly { verdict: string }[]) =>
   Object.fromEntries([...Map.groupBy(verdicts, ({ verdict }) => verdict)].map(([verdict, those]) => [verdict, those.length]))
 const counted = async (table: string) =>
-  (await place.inside((ctx) => ctx.get(sql<{ n: number }>`select count(*)::int as n from ${sql.raw(table)}`))).n
+  (await testApp.inside((ctx) => ctx.get(sql<{ n: number }>`select count(*)::int as n from ${sql.raw(table)}`))).n
 const find = async ({ person, organisationId }: Desk, query: { q?: string; area?: string }) =>
   (await person.call(cases.listCases, { params: { organisationId }, query: { view: 'all', ...query } })).items
 const first = randomUUID()
@@ -141,7 +141,7 @@ test('no number counts it, though it was closed today; nobody has it to do, and 
   const { systems } = await person.call(countCases, { params: { organisationId } })
   expect(systems.flatMap(({ figures }) => Object.values(figures)).filter((n) => n !== 0)).toEqual([])
   for (const measure of ofCases.measures ?? [])
-    expect(await place.inside((ctx) => ctx.query(measure.rows(undefined, '2000-01-01')))).toEqual([])
+    expect(await testApp.inside((ctx) => ctx.query(measure.rows(undefined, '2000-01-01')))).toEqual([])
   expect(await at.officer.waiting()).toEqual([])
   const answers = { former: '1', applicant: { name: '甲', identityNumber: identityOf(1), phone: '' }, place: '乙' }
   const body = { procedure: 'past.old-age-allowance', version: 1, answers }
@@ -169,8 +169,8 @@ test('a sheet is taken back by its own office, with a case that was erased meanw
   expect((await person.call(listPastSheets, { params: { organisationId } })).items).toMatchObject([
     { cases: bad, byName: '马局长', on: today },
   ])
-  await place.catchUp()
-  const audited = await place.inside((ctx) =>
+  await testApp.catchUp()
+  const audited = await testApp.inside((ctx) =>
     ctx.query(sql`select operation, sum(row_count)::int as rows from platform.audit where subject_id = ${first} group by 1 order by 1`),
   )
   expect(audited).toEqual(['services.putPastCases', 'services.undoPastSheet'].map((operation) => ({ operation, rows: size - bad })))

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { alreadyIn, bringIn, type Closed, takeAway } from '#modules/core/cases'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/pastCases'
-import { type Context, DomainError, inTurn, type Node, type Services, sql } from '#platform'
+import { type Context, DomainError, advisoryLock, type Node, type Services, sql } from '#platform'
 import { itemsOn, versionsOf } from '#procedures/definitions'
 import {
   faultAt,
@@ -103,7 +103,7 @@ export async function putPastCases(
   })
   const good = judged.flatMap(({ closed }) => closed ?? [])
   // Two who send the same rows at once: the second sees those of the first.
-  if (!trial) await inTurn(ctx, `past cases ${office.id}`)
+  if (!trial) await advisoryLock(ctx, `past cases ${office.id}`)
   const before = await alreadyIn(ctx, services, office, good)
   const known = new Map(good.map((closed, n) => [closed, before[n]]))
   const added = good.filter((closed) => known.get(closed) === undefined)
@@ -155,7 +155,7 @@ const undoneAtOnce = 2000
 
 /** Deletes up to `most` of its cases, and with the last the sheet. @returns how many are left */
 export async function undoPastSheet(ctx: Context, office: Node, sheetId: string, most = undoneAtOnce): Promise<number> {
-  await inTurn(ctx, `past cases ${office.id}`)
+  await advisoryLock(ctx, `past cases ${office.id}`)
   const gone = await takeAway(ctx, office, sheetId, most)
   if (gone > 0) ctx.audit({ operation: 'services.undoPastSheet', county: office.county, subjectId: sheetId, rows: gone })
   const isIt = sql`id = ${sheetId} and node_id = ${office.id}`

@@ -4,7 +4,7 @@ import * as directory from '#contract/directory/directory'
 import * as past from '#contract/public-services/pastCases'
 import * as contract from '#contract/public-services/services'
 import { assertTopOrganisation } from '#modules/directory/organisations'
-import { done, handle, type Handled, handleReading, type Services } from '#platform'
+import { done, handle, type RouteHandler, handleReading, type Services } from '#platform'
 import { dayOf } from '#rules'
 import { putAmendment, tryAmendment } from './amend.ts'
 import { getServiceReadiness, listDirectory } from './directory.ts'
@@ -16,7 +16,7 @@ import { recordOf } from './record.ts'
 import { listRound } from './homeVisits.ts'
 import { holdAgain } from './versions.ts'
 
-export const routes = (services: Services): Handled[] => [
+export const routes = (services: Services): RouteHandler[] => [
   handle(contract.listItems, (ctx, { query }) => {
     const today = dayOf(ctx.now)
     const found = search([...(query.view === 'all' ? rowsAhead(today) : []), ...rowsOn(today, services.demo)], query)

@@ -10,17 +10,17 @@ import { countCases } from '#contract/portal/overview'
 import { listNotifications } from '#contract/portal/notifications'
 import * as partners from '#contract/public-services/partners'
 import { getItem, listItemForms, listItems, listRound } from '#contract/public-services/services'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setClock, sql } from '#platform'
 import { addDays, calendarChanges, checkCharacter, dayOf } from '#rules'
-import { agreed } from '../../../test/approvals.ts'
+import { withApproval } from '../../../test/approvals.ts'
 import { type Desk, deskAt, fillOffices, lastPaper } from '../../../test/offices.ts'
-import { doAdded, doWhole } from '../../../test/passTime.ts'
+import { runQueuedJobs, runJobToEnd } from '../../../test/passTime.ts'
 import { readPdf } from '../../../test/pdf.ts'
 
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
 const nowhere = 'http://127.0.0.1:9'
-let place: OpenTestHouse
+let testApp: TestApp
 let resident: Person
 let at: Record<
   'station' | 'window' | 'colleague' | 'chief' | 'civil' | 'civilHead' | 'health' | 'healthHead' | 'insurance' | 'insuranceHead',
@@ -30,23 +30,23 @@ let at: Record<
 beforeAll(async () => {
   // A Monday, with no holiday in the weeks after it.
   setClock('2026-03-02T10:00:00+08:00')
-  place = await openTestHouse(undefined, { webhookOrigins: [nowhere] })
-  await fillOffices(place)
+  testApp = await createTestApp(undefined, { webhookOrigins: [nowhere] })
+  await fillOffices(testApp)
   at = {
-    station: await deskAt(place, '普代办', village),
-    window: await deskAt(place, '罗窗口', town),
-    colleague: await deskAt(place, '何窗口', town),
-    chief: await deskAt(place, '镇主任', town, undefined, 'AGENCY_HEAD'),
-    civil: await deskAt(place, '杨民政', county, 'CIVIL_AFFAIRS'),
-    civilHead: await deskAt(place, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
-    health: await deskAt(place, '段卫健', county, 'HEALTH'),
-    healthHead: await deskAt(place, '孙局长', county, 'HEALTH', 'AGENCY_HEAD'),
-    insurance: await deskAt(place, '周医保', county, 'HEALTH_INSURANCE'),
-    insuranceHead: await deskAt(place, '吴局长', county, 'HEALTH_INSURANCE', 'AGENCY_HEAD'),
+    station: await deskAt(testApp, '普代办', village),
+    window: await deskAt(testApp, '罗窗口', town),
+    colleague: await deskAt(testApp, '何窗口', town),
+    chief: await deskAt(testApp, '镇主任', town, undefined, 'AGENCY_HEAD'),
+    civil: await deskAt(testApp, '杨民政', county, 'CIVIL_AFFAIRS'),
+    civilHead: await deskAt(testApp, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
+    health: await deskAt(testApp, '段卫健', county, 'HEALTH'),
+    healthHead: await deskAt(testApp, '孙局长', county, 'HEALTH', 'AGENCY_HEAD'),
+    insurance: await deskAt(testApp, '周医保', county, 'HEALTH_INSURANCE'),
+    insuranceHead: await deskAt(testApp, '吴局长', county, 'HEALTH_INSURANCE', 'AGENCY_HEAD'),
   }
-  resident = await place.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
+  resident = await testApp.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 let made = 0
 /** Somebody nobody can be: no place has this code. */
@@ -80,23 +80,23 @@ async function decide(caseId: string, officer: Desk, head: Desk, answers = {}) {
 
 async function goTo(day: string) {
   setClock(`${day}T10:00:00+08:00`)
-  await doWhole(place.house, 'cases.keepTime')
+  await runJobToEnd(testApp.app, 'cases.keepTime')
 }
 
 describe('the catalogue', () => {
-  const find = async (q: string) => (await place.stranger.call(listItems, { query: { q } })).items.map(({ code }) => code)
+  const find = async (q: string) => (await testApp.stranger.call(listItems, { query: { q } })).items.map(({ code }) => code)
 
   test('an item is found by its name, its pinyin and its initials; examples only in a demo', async () => {
     for (const q of ['高龄', 'gaolingjintie', 'gljt', "gao'ling jin’tie"]) expect((await find(q))[0]).toBe(allowance)
     expect(await find('示例')).toEqual([])
-    expect((await place.stranger.call(listItemForms, { query: { limit: 2 } })).items[0]).toMatchObject({
+    expect((await testApp.stranger.call(listItemForms, { query: { limit: 2 } })).items[0]).toMatchObject({
       code: 'life.birth',
       opens: 'apply',
     })
   })
 
   test('the guide says what need not be brought and why, and where to go', async () => {
-    const { papers, offices } = await place.stranger.call(getItem, { params: { code: 'life.birth' }, query: { area: village } })
+    const { papers, offices } = await testApp.stranger.call(getItem, { params: { code: 'life.birth' }, query: { area: village } })
     const spared = Object.fromEntries(papers.map(({ key, spared: why }) => [key, why?.zh]))
     expect(spared).toMatchObject({ 'identity-card': '公安部门已有，不用交。', 'birth-certificate': expect.stringContaining('会出具') })
     expect(papers).toHaveLength(Object.keys(spared).length)
@@ -111,19 +111,19 @@ describe('an item that takes its time', () => {
     expect(await at.civil.waiting()).toContain('高龄津贴：已受理，审查中')
     await at.civilHead.take(id, 'examine', { fits: true })
     expect(await at.civilHead.refused(id, 'grant', { amount: 5000 })).toContain('另一个人')
-    const deputy = await deskAt(place, '副局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
+    const deputy = await deskAt(testApp, '副局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
     await deputy.take(id, 'grant', { amount: 5000 })
     expect(await at.station.waiting()).toEqual(['高龄津贴：已批准，到村服务站领取'])
     expect(await lastPaper(at.station, id)).toContain('50.00元')
     await at.station.take(id, 'handAtStation')
-    await place.catchUp()
+    await testApp.catchUp()
     const { systems } = await at.window.person.call(countCases, { params: { organisationId: at.window.organisationId } })
     expect(systems.find(({ code }) => code === 'services')?.figures).toMatchObject({ opened: 1, closed: 1, open: 0 })
   })
 
   test('goes to the office above when its station is closed, whether it waits there already or comes later', async () => {
     const other = '532530102202'
-    const [station, centre] = [await deskAt(place, '旧站', other), at.window]
+    const [station, centre] = [await deskAt(testApp, '旧站', other), at.window]
     const ids = [await station.open(allowance, forAllowance({ delivery: 'STATION' }), other)]
     ids.push(await station.open(allowance, forAllowance({ delivery: 'STATION' }), other))
     const [early = '', late = ''] = ids
@@ -131,10 +131,10 @@ describe('an item that takes its time', () => {
     await decide(early, at.civil, at.civilHead, { amount: 5000 })
     const proof = await station.open('service.residence-proof', { applicant: person('白阿妹'), purpose: '入学' }, other)
     const closing = { params: { agencyId: station.organisationId }, body: { successorId: centre.organisationId, source: '镇政府决定' } }
-    const second = await deskAt(place, '县长', county, undefined, 'AGENCY_HEAD')
-    await agreed(second.person, () => at.chief.person.call(closeAgency, closing))
+    const second = await deskAt(testApp, '县长', county, undefined, 'AGENCY_HEAD')
+    await withApproval(second.person, () => at.chief.person.call(closeAgency, closing))
     await decide(late, at.civil, at.civilHead, { amount: 5000 })
-    await place.catchUp()
+    await testApp.catchUp()
     expect((await centre.waiting()).join()).toMatch(/^(?=.*高龄津贴2件：已批准)(?=.*居住.*待当场办理)/)
     for (const id of ids) await centre.take(id, 'handAtStation')
     await centre.take(proof, 'issue')
@@ -147,11 +147,11 @@ describe('an item that takes its time', () => {
     const answers = { applicant: person('王小四'), businessName: '小四理发店', premises: '村口', delivery: 'ELECTRONIC', promise: false }
     const { id } = await apply('service.public-hygiene', answers)
     await at.window.take(id, 'accept')
-    await place.catchUp()
+    await testApp.catchUp()
     await at.healthHead.take(id, 'extend', { reason: '道路中断' })
     const [, month, day] = ((await own(id)).clocks[0]?.due ?? '').split('-').map(Number)
     expect(await lastPaper(at.healthHead, id)).toMatch(new RegExp(`延长办理期限告知书.*道路中断.*${month}月${day}日前`))
-    await place.catchUp()
+    await testApp.catchUp()
     expect((await resident.call(listNotifications, { query: {} })).items[0]?.title.zh).toContain('延长办理期限')
     await at.health.take(id, 'stop', { reason: '不开了' })
   })
@@ -199,7 +199,7 @@ describe('an item that takes its time', () => {
   test('takes its scans out of the clerk’s own space, which would be full after thirty cases of eighty pages', async () => {
     const page = () => ({ params: { fileId: randomUUID() }, query: { name: '1.pdf' }, body: Buffer.from('%PDF-1.4\n%%EOF') })
     const { id: fileId, name, mediaType } = await at.station.person.call(putFile, page())
-    await place.inside((ctx) => ctx.query(sql`update platform.file set bytes = 2 ^ 31 where id = ${fileId}`))
+    await testApp.inside((ctx) => ctx.query(sql`update platform.file set bytes = 2 ^ 31 where id = ${fileId}`))
     expect((await at.station.person.refusal(putFile, page())).code).toBe('QUOTA_FULL')
     await at.station.open(allowance, forAllowance({ scans: [{ fileId, name, mediaType }] }), village)
     await at.station.person.call(putFile, page())
@@ -233,49 +233,49 @@ test('a department’s own system, down when the case came, finds it afterwards,
   const answers = forAllowance()
   const { id: caseId, number } = await apply(allowance, answers)
   const asked = { params: { caseId }, secret: system.secret }
-  expect((await place.stranger.refusal(partners.getGivenCase, asked)).code, 'before it is accepted').toBe('NOT_FOUND')
+  expect((await testApp.stranger.refusal(partners.getGivenCase, asked)).code, 'before it is accepted').toBe('NOT_FOUND')
   await at.window.take(caseId, 'accept')
-  await place.catchUp()
+  await testApp.catchUp()
   const { items } = await at.civilHead.person.call(partners.listDeliveries, { params: system.params })
   expect(items.find(({ subject }) => subject === number)).toMatchObject({ type: 'yigongli.case.moved', state: 'WAITING' })
-  expect((await place.stranger.call(partners.listGivenCases, { secret: system.secret })).items).toMatchObject([{ id: caseId }])
-  expect(await place.stranger.call(partners.getGivenCase, asked)).toMatchObject({ answers, entries: 2 })
-  expect((await place.stranger.refusal(partners.getGivenCase, { ...asked, secret: other.secret })).code).toBe('NOT_FOUND')
+  expect((await testApp.stranger.call(partners.listGivenCases, { secret: system.secret })).items).toMatchObject([{ id: caseId }])
+  expect(await testApp.stranger.call(partners.getGivenCase, asked)).toMatchObject({ answers, entries: 2 })
+  expect((await testApp.stranger.refusal(partners.getGivenCase, { ...asked, secret: other.secret })).code).toBe('NOT_FOUND')
   const step = (name: string, said: Record<string, unknown>, official: string, seen: number) => ({
     ...asked,
     params: { caseId, entryId: randomUUID() },
     body: { step: name, answers: said, official, seen },
   })
   const examined = step('examine', { fits: true }, 'M017', 2)
-  for (let sent = 0; sent < 2; sent += 1) await place.stranger.call(partners.moveGivenCase, examined)
-  expect((await place.stranger.refusal(partners.moveGivenCase, step('grant', { amount: 5000 }, 'M017', 3))).code).toBe('SAME_PERSON')
-  expect((await place.stranger.refusal(partners.moveGivenCase, step('withdraw', {}, 'M001', 3))).code).toBe('WRONG_STATE')
+  for (let sent = 0; sent < 2; sent += 1) await testApp.stranger.call(partners.moveGivenCase, examined)
+  expect((await testApp.stranger.refusal(partners.moveGivenCase, step('grant', { amount: 5000 }, 'M017', 3))).code).toBe('SAME_PERSON')
+  expect((await testApp.stranger.refusal(partners.moveGivenCase, step('withdraw', {}, 'M001', 3))).code).toBe('WRONG_STATE')
   const granted = step('grant', { amount: 5000 }, 'M001', 3)
   // Whatever staff number it gives: not by the same key, another of the same holder, or that holder's own hand.
   for (const { secret: key } of [system, await register(at.civilHead)])
-    expect((await place.stranger.refusal(partners.moveGivenCase, { ...granted, secret: key })).code).toBe('SAME_PERSON')
+    expect((await testApp.stranger.refusal(partners.moveGivenCase, { ...granted, secret: key })).code).toBe('SAME_PERSON')
   expect(await at.civilHead.refused(caseId, 'grant', { amount: 5000 })).toContain('另一个人')
   // Nor by the key of a head who has left, or of one above, who decides nothing here at a desk.
   const [gone, mayor] = [
-    await deskAt(place, '前局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
-    await deskAt(place, '常务副县长', county, undefined, 'AGENCY_HEAD'),
+    await deskAt(testApp, '前局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
+    await deskAt(testApp, '常务副县长', county, undefined, 'AGENCY_HEAD'),
   ]
   const unfit = [await register(gone), await register({ ...mayor, organisationId: at.civil.organisationId })]
-  await place.inside((ctx) =>
+  await testApp.inside((ctx) =>
     ctx.query(sql`update platform.post set from_day = '2026-01-01', until_day = '2026-02-01' where id = ${gone.person.postId}`),
   )
   for (const { secret: key } of unfit) {
-    expect((await place.stranger.refusal(partners.listGivenCases, { secret: key })).code).toBe('NOT_ALLOWED')
-    expect((await place.stranger.refusal(partners.moveGivenCase, { ...granted, secret: key })).code).toBe('NOT_ALLOWED')
-    expect((await place.stranger.refusal(partners.getGivenCase, { ...asked, secret: key })).code).toBe('NOT_ALLOWED')
+    expect((await testApp.stranger.refusal(partners.listGivenCases, { secret: key })).code).toBe('NOT_ALLOWED')
+    expect((await testApp.stranger.refusal(partners.moveGivenCase, { ...granted, secret: key })).code).toBe('NOT_ALLOWED')
+    expect((await testApp.stranger.refusal(partners.getGivenCase, { ...asked, secret: key })).code).toBe('NOT_ALLOWED')
   }
-  const deputys = await register(await deskAt(place, '分管局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'))
-  await place.stranger.call(partners.moveGivenCase, { ...granted, secret: deputys.secret })
+  const deputys = await register(await deskAt(testApp, '分管局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'))
+  await testApp.stranger.call(partners.moveGivenCase, { ...granted, secret: deputys.secret })
   expect(await own(caseId)).toMatchObject({ end: 'done', entries: { length: 4 } })
 })
 
 test('a complaint goes to the bureau, which may then read the case; its office learns nothing, and the prefecture reviews', async () => {
-  const [bureau, above] = [await deskAt(place, '县政务', county, 'ANY'), await deskAt(place, '州政务', '532500000000', 'ANY')]
+  const [bureau, above] = [await deskAt(testApp, '县政务', county, 'ANY'), await deskAt(testApp, '州政务', '532500000000', 'ANY')]
   const hidden = async ({ person: who, organisationId }: Desk, caseId: string) =>
     (await who.refusal(cases.getCase, { params: { organisationId, caseId } })).code
   const running = await apply(allowance, forAllowance())
@@ -326,7 +326,7 @@ describe('what an attack found', () => {
       params,
       body: { name: '自己的', kind: 'DEPARTMENT', webhook: '' },
     })
-    const refusal = await place.stranger.refusal(partners.moveGivenCase, byKey(money, keys?.key ?? '', 'examine', { fits: true }, 2))
+    const refusal = await testApp.stranger.refusal(partners.moveGivenCase, byKey(money, keys?.key ?? '', 'examine', { fits: true }, 2))
     expect(refusal.code).toBe('SAME_PERSON')
   })
 
@@ -467,7 +467,7 @@ describe('a slip of the pen', () => {
     expect((await own(id)).entries.at(-1)?.answers).toMatchObject({ miswritten: '李阿想', applicant: { ...applicant, name: '李阿湘' } })
     expect(JSON.stringify(await read(at.civil, id))).not.toContain(applicant.identityNumber)
     expect(await lastPaper(at.civil, id)).toMatch(/更正告知书.*李阿想.*李阿湘.*与身份证核对/s)
-    await place.catchUp()
+    await testApp.catchUp()
     expect((await resident.call(listNotifications, { query: {} })).items.map(({ title }) => title.zh).join()).toContain('更正笔误')
     const found = await at.civil.person.call(cases.listCases, {
       params: { organisationId: at.civil.organisationId },
@@ -481,7 +481,7 @@ describe('a slip of the pen', () => {
     const id = await at.station.open('service.death-certificate', answers, village)
     await at.window.take(id, 'accept')
     await decide(id, at.window, at.chief)
-    const closed = () => place.inside((ctx) => ctx.query(sql`select closed_on from cases.case where id = ${id}`))
+    const closed = () => testApp.inside((ctx) => ctx.query(sql`select closed_on from cases.case where id = ${id}`))
     const [before, day] = [await closed(), today()]
     const params = { organisationId: at.chief.organisationId, caseId: id }
     expect(await at.window.refused(id, 'mendIssued', slip('deceased', '普老爹'))).toContain('别的部门')
@@ -536,8 +536,8 @@ test('a child who died before it had a number is certified by its name and birth
   expect(await refused('life.death', { parts: ['death-certificate', 'funeral-grant'], account })).toBe('body.answers.infant')
   const life = await at.station.open('life.death', { ...answers, parts: ['death-certificate'] }, village)
   await at.window.take(life, 'accept')
-  await place.catchUp()
-  await doAdded(place.house, 'services.advanceLives')
+  await testApp.catchUp()
+  await runQueuedJobs(testApp.app, 'services.advanceLives')
   const id = (await read(at.window, life)).parts?.[0]?.id ?? ''
   await decide(id, at.window, at.chief)
   expect(await lastPaper(at.chief, id)).toMatch(/死亡医学证明.*申请人.*白阿爸.*白小苗.*出生日期.*去世日期/s)
@@ -557,8 +557,8 @@ describe('one thing in life', () => {
     delivery: 'ELECTRONIC',
   })
   async function begun(caseId: string) {
-    await place.catchUp()
-    await doAdded(place.house, 'services.advanceLives')
+    await testApp.catchUp()
+    await runQueuedJobs(testApp.app, 'services.advanceLives')
     const whole = await own(caseId)
     return { ...whole, idOf: (name: string) => whole.parts?.find(({ words }) => words.zh.startsWith(name))?.id ?? '' }
   }
@@ -578,7 +578,7 @@ describe('one thing in life', () => {
     await decide((await begun(id)).idOf('新生儿医保'), at.insurance, at.insuranceHead)
     const last = await begun(id)
     expect(last).toMatchObject({ end: 'done', parts: { length: 4 } })
-    const followed = await place.stranger.call(cases.followCase, { params: { number: last.parts?.[0]?.number ?? '' }, secret })
+    const followed = await testApp.stranger.call(cases.followCase, { params: { number: last.parts?.[0]?.number ?? '' }, secret })
     expect(followed.end).toBe('done')
   })
 
@@ -588,11 +588,11 @@ describe('one thing in life', () => {
     const body = { ...opening('life.birth', answers), deviceAt: new Date().toISOString() }
     await at.window.person.call(cases.openCase, { params: { organisationId: at.window.organisationId, caseId: randomUUID() }, body })
     await at.window.take(id, 'accept')
-    await place.catchUp()
-    await doAdded(place.house, 'services.advanceLives')
+    await testApp.catchUp()
+    await runQueuedJobs(testApp.app, 'services.advanceLives')
     const params = { number: (await read(at.window, id)).parts?.[0]?.number ?? '' }
-    expect((await place.stranger.call(cases.followCase, { params, secret })).state).toBe('ACCEPTED')
-    expect((await place.stranger.refusal(cases.followCase, { params, secret: 'K7P29QXM4V' })).code).toBe('NOT_FOUND')
+    expect((await testApp.stranger.call(cases.followCase, { params, secret })).state).toBe('ACCEPTED')
+    expect((await testApp.stranger.refusal(cases.followCase, { params, secret: 'K7P29QXM4V' })).code).toBe('NOT_FOUND')
   })
 
   test('what was mended in one item is right in those that begin after it', async () => {
@@ -675,7 +675,7 @@ describe('as time passes', () => {
 
   test('the round says what to fetch and bring at which house, and each line goes with its step', async () => {
     const hamlet = '532530102203'
-    const agent = await deskAt(place, '邓代办', hamlet)
+    const agent = await deskAt(testApp, '邓代办', hamlet)
     const round = async () =>
       (await agent.person.call(listRound, { params: { organisationId: agent.organisationId } })).items.map(
         ({ house, name, errand, what }) => `${house} ${name} ${errand} ${what.zh}`.trim(),
@@ -739,7 +739,7 @@ describe('as time passes', () => {
     // Before the night's job has ended it.
     setClock(`${addDays(today(), 1)}T00:05:00+08:00`)
     expect(await at.station.refused(id, 'withdraw')).toBe('body.answers.mandated')
-    await doWhole(place.house, 'cases.keepTime')
+    await runJobToEnd(testApp.app, 'cases.keepTime')
     expect((await read(at.station, mandate)).state).toBe('RETURNING')
   })
 
@@ -747,16 +747,16 @@ describe('as time passes', () => {
     /** As the operator does, in the file. */
     async function change(day: string, works: boolean) {
       calendarChanges.push({ area: '5325', days: [day], works, zh: '调整', en: 'Changed', source: '红政办发〔2026〕9号' })
-      await doWhole(place.house, 'cases.watchCalendar')
-      await doAdded(place.house, 'cases.reckon')
+      await runJobToEnd(testApp.app, 'cases.watchCalendar')
+      await runQueuedJobs(testApp.app, 'cases.reckon')
     }
     await goTo('2026-04-07')
-    await doWhole(place.house, 'cases.watchCalendar')
+    await runJobToEnd(testApp.app, 'cases.watchCalendar')
     const id = await at.station.open(allowance, forAllowance(), village)
     await at.window.take(id, 'accept')
     const { person: officer, organisationId } = at.civil
     const stands = async () => {
-      await place.catchUp()
+      await testApp.catchUp()
       const rows = async (view: 'waiting' | 'all') =>
         (await officer.call(cases.listCases, { params: { organisationId }, query: { view } })).items.filter((row) => row.id === id)
       const { systems } = await at.window.person.call(countCases, { params: { organisationId: at.window.organisationId } })

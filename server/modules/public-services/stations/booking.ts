@@ -1,8 +1,8 @@
 /** Who can book a half day (procedures/stations/appointment.ts). */
-import { type Consequences, listHeld, refuseTooMany } from '#modules/core/cases'
-import { type Context, inTurn, sql, wrong } from '#platform'
+import { type StepHooks, listHeld, refuseTooMany } from '#modules/core/cases'
+import { type Context, advisoryLock, sql, validationError } from '#platform'
 import type { Chosen } from '#procedures'
-import { dayInWords } from '#rules'
+import { formatDay } from '#rules'
 import { getStation } from './station.ts'
 
 /** One account does not take the places of a village: whoever comes along needs none. @throws DomainError INVALID */
@@ -10,7 +10,7 @@ async function refuseHoarding(ctx: Context, stationId: string, day: string): Pro
   const held = await listHeld(ctx, 'appointment')
   if (held.some(({ aboutId, dueOn, state }) => aboutId === stationId && dueOn === day && state !== 'PASSED')) {
     const en = 'You have booked here for this day. Those who come with you need no booking; to change it, cancel first.'
-    throw wrong('INVALID', 'body.answers.day', '这天您已经约过这里了。同去的家人不用另约；要改时间，请先取消。', en)
+    throw validationError('INVALID', 'body.answers.day', '这天您已经约过这里了。同去的家人不用另约；要改时间，请先取消。', en)
   }
   refuseTooMany(held, (most) => ({
     zh: `同时最多约${most}次，请先取消一次。`,
@@ -22,29 +22,39 @@ async function refuseHoarding(ctx: Context, stationId: string, day: string): Pro
 function refuseClosed(day: string, next: string | undefined): void {
   if (next === day) return
   if (next === undefined)
-    throw wrong('INVALID', 'body.answers.day', '这里近期不开门，请打电话问一问。', 'It is closed for long; ring and ask.')
-  const { zh, en } = dayInWords(next)
-  throw wrong('INVALID', 'body.answers.day', `这天不开门，之后最近是${zh}开门。`, `It is closed on this day, and opens next on ${en}.`)
+    throw validationError('INVALID', 'body.answers.day', '这里近期不开门，请打电话问一问。', 'It is closed for long; ring and ask.')
+  const { zh, en } = formatDay(next)
+  throw validationError(
+    'INVALID',
+    'body.answers.day',
+    `这天不开门，之后最近是${zh}开门。`,
+    `It is closed on this day, and opens next on ${en}.`,
+  )
 }
 
-export const ofAppointments: Partial<Consequences> = {
+export const ofAppointments: Partial<StepHooks> = {
   /** A half day that is full still takes the old and the disabled. The lock keeps two who want its last place apart. @throws DomainError INVALID */
   async opens(ctx, _services, { atOffice }, said) {
     const { station, day, half, first } = said as { station: Chosen; day: string; half: string; first: boolean }
     const { books, places, openFrom } = await getStation(ctx, station.entryId)
     if (!books)
-      throw wrong('INVALID', 'body.answers.station', '这里不接受网上预约，请打电话问一问。', 'No time can be booked here; ring and ask.')
+      throw validationError(
+        'INVALID',
+        'body.answers.station',
+        '这里不接受网上预约，请打电话问一问。',
+        'No time can be booked here; ring and ask.',
+      )
     refuseClosed(day, openFrom(day))
     // When an afternoon ends, each station says in words alone.
     if (half === 'MORNING' && ctx.now >= new Date(`${day}T12:00:00+08:00`))
-      throw wrong('INVALID', 'body.answers.half', '这个半天已经过去了，请换个时间。', 'This half day is over; choose another.')
+      throw validationError('INVALID', 'body.answers.half', '这个半天已经过去了，请换个时间。', 'This half day is over; choose another.')
     if (!atOffice) await refuseHoarding(ctx, station.entryId, day)
     if (first || places === null) return {}
-    await inTurn(ctx, `appointment ${station.entryId} ${day}`)
+    await advisoryLock(ctx, `appointment ${station.entryId} ${day}`)
     const { booked } = await ctx.get(sql<{ booked: number }>`
       select count(*)::int as booked from cases.case where about_id = ${station.entryId} and procedure = 'appointment' and state = ${half} and due_on = ${day}`)
     if (booked < places) return {}
     const en = 'This half day is full. Choose another, or come without booking.'
-    throw wrong('INVALID', 'body.answers.half', '这个半天已经约满了。请换个时间；不预约直接去也能办。', en)
+    throw validationError('INVALID', 'body.answers.half', '这个半天已经约满了。请换个时间；不预约直接去也能办。', en)
   },
 }

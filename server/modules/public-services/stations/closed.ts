@@ -1,6 +1,6 @@
 /** Bookings at a station that is closed are called off, with where to go instead: its successor has days and places of its own. */
 import { randomUUID } from 'node:crypto'
-import { move, readWhole } from '#modules/core/cases'
+import { move, readCaseDetail } from '#modules/core/cases'
 import { addJob, type Job, type Projection, type Services, sql } from '#platform'
 import { stateOf } from '#procedures'
 
@@ -25,7 +25,7 @@ export const callOff = (services: Services): Job => ({
   name: 'stations.callOff',
   async work(ctx, payload) {
     const { county, id, reason } = payload as { county: string; id: string; reason: string }
-    const whole = await readWhole(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
+    const whole = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
     if (!booked.includes(stateOf(whole.life))) return
     const nodeId = whole.offices.get('station')?.id ?? null
     await move(ctx, services, whole, { entryId: randomUUID(), step: 'callOff', side: 'station', nodeId, answers: { reason } })

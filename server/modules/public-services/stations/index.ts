@@ -1,5 +1,5 @@
 /** Stations 服务站: the page of a station, the queue at its counter, and what appointments, inspections and stock need beside their definitions. */
-import { consequences } from '#modules/core/cases'
+import { stepHooks } from '#modules/core/cases'
 import * as contract from '#contract/public-services/stations'
 import { handle, type Module } from '#platform'
 import { ofAppointments } from './booking.ts'
@@ -36,7 +36,7 @@ export const stations: Module = {
   jobs: (services) => [callOff(services)],
   tasks: shortStock,
   provides() {
-    consequences.set('appointment', ofAppointments)
-    consequences.set('inspection', ofInspections)
+    stepHooks.set('appointment', ofAppointments)
+    stepHooks.set('inspection', ofInspections)
   },
 }

@@ -1,6 +1,6 @@
 /** Who inspects a station (procedures/stations/inspection.ts). */
-import { type Consequences, leadsPlace } from '#modules/core/cases'
-import { type Context, type RawBuilder, sql, wrong } from '#platform'
+import { type StepHooks, leadsPlace } from '#modules/core/cases'
+import { type Context, type RawBuilder, sql, validationError } from '#platform'
 import type { Chosen } from '#procedures'
 
 /** Is any of these stations `g` below an office, or below the area that a party committee leads? */
@@ -15,12 +15,12 @@ async function isAbove(ctx: Context, by: string | null, which: RawBuilder<unknow
   return below !== undefined
 }
 
-export const ofInspections: Partial<Consequences> = {
+export const ofInspections: Partial<StepHooks> = {
   isOffered: (ctx, { id }) => isAbove(ctx, id, sql`true`),
   /** @throws DomainError INVALID */
   async opens(ctx, _services, { organisation }, said) {
     if (await isAbove(ctx, organisation?.id ?? null, sql`g.id = ${(said['station'] as Chosen).entryId}`)) return {}
     const en = 'Only stations and centres below your own area can be inspected.'
-    throw wrong('INVALID', 'body.answers.station', '只能检查本辖区下面的服务站和服务中心。', en)
+    throw validationError('INVALID', 'body.answers.station', '只能检查本辖区下面的服务站和服务中心。', en)
   },
 }

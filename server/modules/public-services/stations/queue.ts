@@ -2,7 +2,7 @@
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { allTaken, callsOf, type Queue, type QueueDay, shown, withBrought, withCall, withTicket } from '#contract/public-services/queue'
 import type * as contract from '#contract/public-services/stations'
-import { type Context, DomainError, insert, inTurn, type Node, sql } from '#platform'
+import { type Context, DomainError, insert, advisoryLock, type Node, sql } from '#platform'
 import { dayOf, rule } from '#rules'
 
 type Station = Pick<Node, 'id' | 'county'>
@@ -32,7 +32,7 @@ export async function getCalls(ctx: Context, id: string): Promise<ReturnsOf<type
 
 /** One desk after the other, so that no number is given or called twice. */
 async function getInTurn(ctx: Context, station: Station): Promise<Queue> {
-  await inTurn(ctx, `queue ${station.id}`)
+  await advisoryLock(ctx, `queue ${station.id}`)
   return getQueue(ctx, station)
 }
 

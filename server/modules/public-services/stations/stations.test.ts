@@ -9,7 +9,7 @@ import { inOrder, type QueueDay, type Waiting } from '#contract/public-services/
 import { putEntry } from '#contract/directory/registers'
 import { listChoices } from '#contract/core/publicCases'
 import * as contract from '#contract/public-services/stations'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setClock, sql } from '#platform'
 import { addDays } from '#rules'
 import { chosen, type Desk, deskAt, fillOffices, lastPaper, paperOf } from '../../../test/offices.ts'
@@ -19,7 +19,7 @@ const stationId = agencyId(village)
 /** A Friday; 清明 is from 4 to 6 April. */
 const today = '2026-03-13'
 const opens = { days: ['1', '5', '7'], closedFrom: '2026-03-20', closedUntil: '2026-03-22' }
-let place: OpenTestHouse
+let testApp: TestApp
 let clerk: Desk
 let head: Desk
 let centre: Desk
@@ -28,21 +28,21 @@ let station: Awaited<ReturnType<typeof chosen>>
 
 beforeAll(async () => {
   setClock(`${today}T10:00:00+08:00`)
-  place = await openTestHouse()
-  await fillOffices(place)
-  clerk = await deskAt(place, '盘小梅', village)
-  head = await deskAt(place, '李国强', village, undefined, 'AGENCY_HEAD')
-  centre = await deskAt(place, '罗小琴', township)
-  resident = await place.signIn('GROUP_LEADER', '丙村党支部', { name: '李阿香' })
-  station = await chosen(place, stationId)
+  testApp = await createTestApp()
+  await fillOffices(testApp)
+  clerk = await deskAt(testApp, '盘小梅', village)
+  head = await deskAt(testApp, '李国强', village, undefined, 'AGENCY_HEAD')
+  centre = await deskAt(testApp, '罗小琴', township)
+  resident = await testApp.signIn('GROUP_LEADER', '丙村党支部', { name: '李阿香' })
+  station = await chosen(testApp, stationId)
   const answers = { name: station.name, hours: '街天照常', way: '过桥左手边', wheelchair: 'HELP', offers: ['HOME'], places: 2, ...opens }
   const params = { organisationId: stationId, register: 'stations', entryId: stationId }
   await head.person.call(putEntry, { params, body: { answers, version: 0 } })
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 test('everybody reads the way, the access and the posts of a station, and no name', async () => {
-  const read = await place.stranger.call(contract.getStation, { params: { stationId } })
+  const read = await testApp.stranger.call(contract.getStation, { params: { stationId } })
   expect(read).toMatchObject({
     hours: '街天照常',
     way: '过桥左手边',
@@ -55,7 +55,7 @@ test('everybody reads the way, the access and the posts of a station, and no nam
     { role: 'CASE_OFFICER', count: 1 },
   ])
   expect(JSON.stringify(read)).not.toMatch(/盘小梅|李国强/)
-  expect(await place.stranger.refusal(contract.getStation, { params: { stationId: randomUUID() } })).toMatchObject({ status: 404 })
+  expect(await testApp.stranger.refusal(contract.getStation, { params: { stationId: randomUUID() } })).toMatchObject({ status: 404 })
 })
 
 const booking = (more: object) => ({
@@ -64,7 +64,7 @@ const booking = (more: object) => ({
 })
 
 test('stations are offered from where somebody last applied, each with what it belongs to', async () => {
-  const asker = await place.signIn('MEMBER', '丙村党支部', { name: '白阿妹' })
+  const asker = await testApp.signIn('MEMBER', '丙村党支部', { name: '白阿妹' })
   const applicant = { name: '白阿妹', identityNumber: '530000190001010010', phone: '' }
   const body = { procedure: 'service.residence-proof', version: 1, areaCode: village, answers: { applicant, purpose: '入学' } }
   await asker.call(openMyCase, { params: { caseId: randomUUID() }, body })
@@ -83,7 +83,7 @@ test('a morning that is over is not booked', async () => {
 test('a half day has its places, also on a Sunday, and beyond them room for the old and the disabled', async () => {
   const day = addDays(today, 7 - new Date(today).getUTCDay())
   const four = Array.from({ length: 4 }, () => booking({ day }))
-  const people = await Promise.all(four.map(() => place.signIn('MEMBER', '甲村党支部')))
+  const people = await Promise.all(four.map(() => testApp.signIn('MEMBER', '甲村党支部')))
   const answered = await Promise.all(four.map(async (one, n) => people[n]?.ask(openMyCase, one)))
   const [winner = resident] = people.filter((_, n) => answered[n]?.status === 200)
   const booked = four.filter((_, n) => answered[n]?.status === 200).map(({ params }) => params)
@@ -91,7 +91,7 @@ test('a half day has its places, also on a Sunday, and beyond them room for the 
   expect((await resident.refusal(openMyCase, booking({ day }))).fields).toMatchObject([{ path: 'body.answers.half' }])
   const { caseId = '' } = booked[0] ?? {}
   expect(await winner.call(getMyCase, { params: { caseId } })).toMatchObject({ state: 'MORNING', agreed: true })
-  expect(await paperOf(place, winner, caseId)).toMatch(/办事预约单.*已约好\d+年.*上午到.*便民服务站办事/s)
+  expect(await paperOf(testApp, winner, caseId)).toMatch(/办事预约单.*已约好\d+年.*上午到.*便民服务站办事/s)
   await winner.call(moveMyCase, { params: { caseId, entryId: randomUUID() }, body: { step: 'withdraw', seen: 99, answers: {} } })
   await winner.call(openMyCase, booking({ day }))
   await resident.call(openMyCase, booking({ day, first: true }))
@@ -100,7 +100,7 @@ test('a half day has its places, also on a Sunday, and beyond them room for the 
 const refusedOn = async (who: Person, more: object) => (await who.refusal(openMyCase, booking(more))).fields[0]?.message
 
 test('one account has one place a day at a station, and four in all', async () => {
-  const [eager, day] = [await place.signIn('MEMBER', '甲村党支部'), '2026-03-16']
+  const [eager, day] = [await testApp.signIn('MEMBER', '甲村党支部'), '2026-03-16']
   await eager.call(openMyCase, booking({ day }))
   for (const more of [{}, { first: true }, { half: 'AFTERNOON' }]) expect(await refusedOn(eager, { day, ...more })).toContain('已经约过')
   for (const date of [23, 27, 29]) await eager.call(openMyCase, booking({ day: `2026-03-${date}` }))
@@ -108,20 +108,20 @@ test('one account has one place a day at a station, and four in all', async () =
 })
 
 test('nobody books a day on which it is closed, and whoever tries is told the next on which it is open', async () => {
-  const [usual, old] = [await chosen(place, centre.organisationId), { first: true }]
+  const [usual, old] = [await chosen(testApp, centre.organisationId), { first: true }]
   expect(await refusedOn(resident, { day: '2026-03-17', ...old }), 'a Tuesday, and then its own closing').toContain('3月23日')
   expect(await refusedOn(resident, { day: '2026-04-05' }), 'a Sunday that is a holiday').toContain('4月10日')
   expect(await refusedOn(resident, { day: '2026-04-04', station: usual }), 'working days, where it has not said').toContain('4月7日')
 })
 
 test('nobody books where nobody works, or months ahead', async () => {
-  const empty = await chosen(place, agencyId('532530102202'))
+  const empty = await chosen(testApp, agencyId('532530102202'))
   expect((await resident.refusal(openMyCase, booking({ station: empty }))).fields).toMatchObject([{ path: 'body.answers.station' }])
   expect((await resident.refusal(openMyCase, booking({ day: addDays(today, 40) }))).fields).toMatchObject([{ path: 'body.answers.day' }])
 })
 
 test('the station books the centre for somebody without a phone, and the centre finds them today', async () => {
-  const { answers } = booking({ station: await chosen(place, centre.organisationId), who: '盘阿婆', first: true }).body
+  const { answers } = booking({ station: await chosen(testApp, centre.organisationId), who: '盘阿婆', first: true }).body
   const caseId = await clerk.open('appointment', answers)
   const query = { view: 'waiting', procedure: 'appointment' } as const
   const { items } = await centre.person.call(listCases, { params: { organisationId: centre.organisationId }, query })
@@ -135,11 +135,11 @@ const take = (lane: Waiting['lane'], ticketId = randomUUID()) =>
   clerk.person.call(contract.putTicket, { params: { ...params, ticketId }, body: { lane } })
 const call = (act: BodyIn<typeof contract.callTicket>['act'], number: number | null, desk = 1) =>
   clerk.person.call(contract.callTicket, { params, body: { act, desk, number } })
-const shown = () => place.stranger.call(contract.getCalls, { params: { stationId } })
+const shown = () => testApp.stranger.call(contract.getCalls, { params: { stationId } })
 
 test('the queue: who goes first, twice at most; a call sent twice skips nobody; what stays is a count', async () => {
   const yesterday = addDays(today, -1)
-  await place.inside((ctx) =>
+  await testApp.inside((ctx) =>
     ctx.query(
       sql`insert into stations.ticket (county, station_id, day, number, id, lane) values ('532530', ${stationId}, ${yesterday}, 1, ${randomUUID()}, 'FIRST')`,
     ),
@@ -166,7 +166,7 @@ test('the queue: who goes first, twice at most; a call sent twice skips nobody; 
   expect(await call('BACK', 3)).toMatchObject({ waiting: [{ number: 3 }, { number: 2 }], missed: [] })
   for (const number of [5, 3, 2]) await call('NEXT', number)
   expect(await call('NEXT', 1, 2)).toMatchObject({ called: [], waiting: [], days: [{ day: today, taken: 5 }] })
-  const left = await place.inside((ctx) =>
+  const left = await testApp.inside((ctx) =>
     ctx.query(sql`select 'ticket' from stations.ticket union all select operation from platform.audit where operation like 'stations.%'`),
   )
   expect(left).toEqual([])
@@ -181,7 +181,7 @@ test('no copy that is handed back spoils the day; one that does more than a key 
   const crowd = Array.from({ length: 999 }, (_, n) => ticket(n + 1))
   expect([await put(contract.mostTaken), await put(999, crowd), await put(999)]).toEqual([6, 6, 999])
   expect(await take('USUAL')).toEqual({ number: 1000, ahead: 0 })
-  const audited = await place.inside((ctx) => ctx.query(sql`select operation from platform.audit where operation like 'stations.%'`))
+  const audited = await testApp.inside((ctx) => ctx.query(sql`select operation from platform.audit where operation like 'stations.%'`))
   expect(audited).toHaveLength(1)
 })
 
@@ -207,16 +207,16 @@ test('the township inspects, the station puts it right in its time, the township
   const answers = { station, seenOn: today, amiss: true, findings: '坡道被杂物堵住' }
   const caseId = await centre.open('inspection', answers)
   expect(await clerk.waiting()).toContain('站点检查：待整改')
-  const top = await place.signIn('ORG_DEPARTMENT', '省委')
+  const top = await testApp.signIn('ORG_DEPARTMENT', '省委')
   const { number: q } = await centre.person.call(getCase, { params: { organisationId: centre.organisationId, caseId } })
-  expect((await top.call(listCases, { params: { organisationId: place.node('省委').id }, query: { q } })).items).toEqual([])
+  expect((await top.call(listCases, { params: { organisationId: testApp.node('省委').id }, query: { q } })).items).toEqual([])
   await clerk.take(caseId, 'fix', { done: '已清走' })
   expect(await centre.waiting()).toEqual(['站点检查：待确认'])
   await centre.take(caseId, 'confirm')
   expect(await lastPaper(centre, caseId)).toMatch(/站点检查记录.*坡道被杂物堵住.*已清走/s)
   await centre.open('inspection', { station, seenOn: today, amiss: false })
   expect(await clerk.waiting()).not.toContain('站点检查：待整改')
-  const others = [clerk, await deskAt(place, '邻镇', '532530101000')]
+  const others = [clerk, await deskAt(testApp, '邻镇', '532530101000')]
   for (const { person, organisationId } of others) {
     const body = { procedure: 'inspection', version: 1, answers }
     const { fields } = await person.refusal(openCase, { params: { organisationId, caseId: randomUUID() }, body })
@@ -225,7 +225,7 @@ test('the township inspects, the station puts it right in its time, the township
 })
 
 test('what is not put right goes to the level above the inspector, which ends it', async () => {
-  const government = await deskAt(place, '段县长', '532530000000')
+  const government = await deskAt(testApp, '段县长', '532530000000')
   const caseId = await centre.open('inspection', { station, seenOn: today, amiss: true, findings: '常年不开门' })
   expect(await centre.refused(caseId, 'reportSilence', { left: '没有动静' }), 'the station has its time').toContain('最早')
   await clerk.take(caseId, 'fix', { done: '没有人手' })
@@ -236,13 +236,13 @@ test('what is not put right goes to the level above the inspector, which ends it
 })
 
 test('a post is offered what it may open, and nothing at which it would be refused whatever it answers', async () => {
-  const [branch, committee] = [await place.signIn('BRANCH_SECRETARY', '甲村党支部'), await place.signIn('ORG_DEPARTMENT', '甲县委')]
+  const [branch, committee] = [await testApp.signIn('BRANCH_SECRETARY', '甲村党支部'), await testApp.signIn('ORG_DEPARTMENT', '甲县委')]
   const offered = async (who: Person, organisationId: string) => (await who.call(listOpenable, { params: { organisationId } })).codes
-  const [atBranch, atStation] = [await offered(branch, place.node('甲村党支部').id), await offered(clerk.person, stationId)]
+  const [atBranch, atStation] = [await offered(branch, testApp.node('甲村党支部').id), await offered(clerk.person, stationId)]
   for (const codes of [atBranch, atStation]) expect(codes.filter((code) => ['inspection', 'info-request'].includes(code))).toEqual([])
   expect([atBranch, atStation]).toEqual([expect.arrayContaining(['promise']), expect.arrayContaining(['handover'])])
   expect(await offered(centre.person, centre.organisationId)).toEqual(expect.arrayContaining(['inspection', 'info-request']))
-  expect(await offered(committee, place.node('甲县委').id), 'a county leads no community').not.toContain('whistle')
+  expect(await offered(committee, testApp.node('甲县委').id), 'a county leads no community').not.toContain('whistle')
 })
 
 test('what runs short stands on 今天 until there is enough again', async () => {

@@ -1,19 +1,19 @@
 /** The talent card 人才服务卡 is the certificate of an application that was awarded and signed. What it gives is matched each time, and kept nowhere. */
-import { type Consequences, readWhole, type Whole } from '#modules/core/cases'
+import { type StepHooks, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { findCertificate, stateNow } from '#modules/core/certificates'
 import type { ReturnsOf } from '#contract/operation'
 import type { getMyTalentCard } from '#contract/public-services/talents'
-import { type Context, inTurn, type Services, sql, wrong } from '#platform'
+import { type Context, advisoryLock, type Services, sql, validationError } from '#platform'
 import { ageOn, dueHere, isPerson, stateOf, timeInWords, timeOf } from '#procedures'
 import { matchPolicy, policies, tracks } from '#procedures/definitions'
 import { dayOf } from '#rules'
 
 /** The caller's cases of a kind that have not ended, the newest first. */
-async function running(ctx: Context, services: Services, procedure: string): Promise<Whole[]> {
+async function running(ctx: Context, services: Services, procedure: string): Promise<CaseDetail[]> {
   const found = await ctx.query(sql<{ county: string; id: string }>`
     select county, id from cases.case where applicant_id = ${ctx.account.personId} and procedure = ${procedure} and closed_on is null
     order by opened_on desc, id`)
-  return Promise.all(found.map(({ county, id }) => readWhole(ctx, services, sql`k.county = ${county} and k.id = ${id}`)))
+  return Promise.all(found.map(({ county, id }) => readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`)))
 }
 
 /** The caller's card that is valid today. */
@@ -29,7 +29,7 @@ async function findCard(ctx: Context, services: Services) {
   return undefined
 }
 
-function claimedIn({ id, defined, life }: Whole) {
+function claimedIn({ id, defined, life }: CaseDetail) {
   const { contact = '', telephone = '' } = life.answers as { contact?: string; telephone?: string }
   const stands = defined.states[stateOf(life)]?.words ?? defined.words
   return { caseId: id, stands, dueOn: dueHere(defined, life)?.day ?? null, contact, telephone }
@@ -50,10 +50,10 @@ export async function getMyCard(ctx: Context, services: Services): Promise<Retur
   return { card: { caseId: whole.id, holder: person.name, track: holder.track.words, validUntil, policies: matched } }
 }
 
-const refused = (zh: string, en: string) => wrong('INVALID', 'body.answers.service', zh, en)
+const refused = (zh: string, en: string) => validationError('INVALID', 'body.answers.service', zh, en)
 
 /** A service is claimed by whoever holds a card and meets its conditions, once at a time. Who they are is taken from the card. */
-export const ofServices: Partial<Consequences> = {
+export const ofServices: Partial<StepHooks> = {
   async opens(ctx, services, { atOffice, on }, { service }) {
     if (atOffice) throw refused('这项服务由持卡人在自己的手机上申请。', 'The holder of the card claims this on their own phone.')
     const [card, policy] = [await findCard(ctx, services), policies[String(service)]]
@@ -64,7 +64,7 @@ export const ofServices: Partial<Consequences> = {
       )
     const { holds, why } = matchPolicy(policy, card.holder, on)
     if (!holds) throw refused(`${why.zh}请选别的服务。`, `${why.en} Choose another service.`)
-    await inTurn(ctx, `talent service ${card.whole.id}`)
+    await advisoryLock(ctx, `talent service ${card.whole.id}`)
     const same = (await running(ctx, services, 'talent-service')).find(({ life }) => life.answers['service'] === service)
     const end = same?.number.slice(-4)
     if (end !== undefined) throw refused(`这项服务已经在办（尾号${end}），不用再申请。`, `This is being done already (…${end}).`)

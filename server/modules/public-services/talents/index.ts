@@ -1,5 +1,5 @@
 /** Talents 人才: what follows from an award. The application and the services are definitions (procedures/people). */
-import { consequences } from '#modules/core/cases'
+import { stepHooks } from '#modules/core/cases'
 import { getMyTalentCard } from '#contract/public-services/talents'
 import { streams } from '#modules/core/exchange'
 import { handle, type Module } from '#platform'
@@ -18,7 +18,7 @@ export const talents: Module = {
     // The intranet puts its own in the place of the first.
     if (!streams.has(leaving.name)) streams.set(leaving.name, leaving)
     streams.set(results.name, results)
-    consequences.set('talent', { ...ofApplications, ...inOwnProvince, moved: cross, erased: forget })
-    consequences.set('talent-service', ofServices)
+    stepHooks.set('talent', { ...ofApplications, ...inOwnProvince, moved: cross, erased: forget })
+    stepHooks.set('talent-service', ofServices)
   },
 }

@@ -1,17 +1,17 @@
 /** 兴滇英才 is Yunnan's programme: an installation in another province takes no application for it. */
-import type { Consequences } from '#modules/core/cases'
-import { type Context, wrong } from '#platform'
+import type { StepHooks } from '#modules/core/cases'
+import { type Context, validationError } from '#platform'
 import { findProcedure } from '#procedures/definitions'
 import { getProvince } from '#modules/directory/provisions'
 
 const isOffered = async (ctx: Context): Promise<boolean> => (await getProvince(ctx)).code === findProcedure('talent')?.province
 
-export const inOwnProvince: Partial<Consequences> = {
+export const inOwnProvince: Partial<StepHooks> = {
   isOffered,
   /** @throws DomainError INVALID in another province */
   async opens(ctx) {
     if (await isOffered(ctx)) return {}
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.procedure',
       '兴滇英才支持计划仅适用于云南省，请向本地人社部门咨询人才政策。',

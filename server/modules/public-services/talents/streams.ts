@@ -1,6 +1,6 @@
 /** What crosses: an application goes inside once it has passed the form check, and whether it was chosen comes back. Papers stay outside. */
 import { z } from 'zod'
-import { type Consequences, moveByItself, readWhole, type Whole } from '#modules/core/cases'
+import { type StepHooks, moveByItself, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { Day } from '#contract/schemas'
 import { isPaired, send, type Stream } from '#modules/core/exchange'
 import { type Context, type Services, sql } from '#platform'
@@ -45,12 +45,12 @@ export const results: Stream<{ number: string; chosen: boolean }> = {
   /** Of an application that was given up meanwhile, nothing follows. */
   async receive(ctx, services, id, result) {
     if (result === null) return
-    const whole = await readWhole(ctx, services, sql`k.id = ${id} and k.number = ${result.number} and k.procedure = 'talent'`, true)
+    const whole = await readCaseDetail(ctx, services, sql`k.id = ${id} and k.number = ${result.number} and k.procedure = 'talent'`, true)
     await moveByItself(ctx, services, whole, result.chosen ? 'chosenInside' : 'notChosenInside')
   },
 }
 
-function applicationIn({ number, defined, life }: Whole): Application {
+function applicationIn({ number, defined, life }: CaseDetail): Application {
   const { person, employer } = life.answers
   const { programme = '', line = '', signers = '', work = '', recommendation = '' } = life.answers as Partial<Record<string, string>>
   const [name, unit] = [isPerson(person) ? person.name : '', isChosen(employer) ? employer.name : '']
@@ -58,7 +58,7 @@ function applicationIn({ number, defined, life }: Whole): Application {
 }
 
 /** After a step of an application. Where no intranet is paired, the province notes the result by hand. */
-export async function cross(ctx: Context, services: Services, whole: Whole): Promise<void> {
+export async function cross(ctx: Context, services: Services, whole: CaseDetail): Promise<void> {
   const [before, last] = [whole.rows.at(-2), whole.rows.at(-1)]
   if (last?.step === 'goInside') return send(ctx, services, leaving, whole.id, applicationIn(whole))
   if (before?.state === 'INSIDE' && last?.side !== 'machine') return send(ctx, services, leaving, whole.id, null)
@@ -66,7 +66,7 @@ export async function cross(ctx: Context, services: Services, whole: Whole): Pro
 }
 
 /** What is erased here goes inside too, with the next package. */
-export const forget: Consequences['erased'] = async (ctx, { county, id }, { secrets }) => {
+export const forget: StepHooks['erased'] = async (ctx, { county, id }, { secrets }) => {
   if (await ctx.find(sql`select from cases.entry where county = ${county} and case_id = ${id} and step = 'goInside'`))
     await send(ctx, { zone: leaving.from, secrets }, leaving, id, null)
 }

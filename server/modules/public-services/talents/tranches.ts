@@ -1,17 +1,18 @@
 /** Money by tranche: each is a step of the application, and says what has been paid so far. */
-import type { Consequences } from '#modules/core/cases'
-import { wrong } from '#platform'
+import type { StepHooks } from '#modules/core/cases'
+import { validationError } from '#platform'
 import { dated } from '#rules'
 
-export const ofApplications: Partial<Consequences> = {
+export const ofApplications: Partial<StepHooks> = {
   /** @throws DomainError INVALID for nothing, and for a voucher that was noted before */
   async brings(_ctx, { rows }, step, { amount, voucher }) {
     if (step !== 'pay') return {}
-    if (amount === 0) throw wrong('INVALID', 'body.answers.amount', '请写这一笔实际拨付的金额。', 'Give the amount that was paid.')
+    if (amount === 0)
+      throw validationError('INVALID', 'body.answers.amount', '请写这一笔实际拨付的金额。', 'Give the amount that was paid.')
     const before = rows.filter((row) => row.step === 'pay')
     const same = before.find(({ answers }) => String(answers['voucher']).trim() === String(voucher).trim())
     if (same !== undefined)
-      throw wrong(
+      throw validationError(
         'INVALID',
         'body.answers.voucher',
         `这张凭证${dated(same.on).zh}已经登记过，请核对凭证号。`,

@@ -5,11 +5,11 @@ import { activationStates, issueActivationCodes, listActivationPeople, listActiv
 import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { roleNames } from '#contract/roles'
 import { showMoment } from '../../../shared/dates.ts'
-import { type Language, useLanguage, useT, type word } from '../../../shared/i18n.ts'
-import { useAction, useOperation, usePages } from '../../../shared/query.ts'
+import { type Language, useLanguage, useT, type translate } from '../../../shared/i18n.ts'
+import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 import { ResetForm } from './ResetForm.tsx'
 import { type Issued, Slips } from './Slips.tsx'
@@ -36,7 +36,7 @@ interface RowTools {
   setResetting: (person: Person) => void
 }
 
-const columnsOf = (t: typeof word, { language, chosen, setChosen, action, issue, setResetting }: RowTools): Column<Person>[] => [
+const columnsOf = (t: typeof translate, { language, chosen, setChosen, action, issue, setResetting }: RowTools): Column<Person>[] => [
   {
     key: 'name',
     title: t('activation.name'),
@@ -58,7 +58,7 @@ const columnsOf = (t: typeof word, { language, chosen, setChosen, action, issue,
     title: t('activation.state'),
     cell: (person) => (
       <>
-        <Mark tone={tones[person.state]}>{t(activationStates.words[person.state])}</Mark>
+        <StatusBadge tone={tones[person.state]}>{t(activationStates.words[person.state])}</StatusBadge>
         {person.needsApproval && canGetCode(person) && <span className="tag">{t('activation.needsApproval')}</span>}
         {!person.inReach && person.state !== 'IN_USE' && <div className="quiet">{t('activation.outOfReach')}</div>}
         {person.state === 'ISSUED' && person.expiresAt !== null && (
@@ -98,7 +98,7 @@ function People({ onIssued }: { onIssued: (issued: Issued) => void }) {
   const [validDays, setValidDays] = useState(14)
   const [resetting, setResetting] = useState<Person>()
   const [foundNobody, setFoundNobody] = useState(false)
-  const asked = usePages(listActivationPeople, { query: { ...filter, limit: 50 } })
+  const request = usePagedOperation(listActivationPeople, { query: { ...filter, limit: 50 } })
   const { run, busy, problem } = useAction(issueActivationCodes)
 
   async function issueAndShow(body: BodyIn<typeof issueActivationCodes>) {
@@ -164,7 +164,7 @@ function People({ onIssued }: { onIssued: (issued: Issued) => void }) {
       </Flex>
       {problem && <Alert showIcon type={problem.code === 'AGREEMENT_NEEDED' ? 'info' : 'error'} title={problem.message} />}
       {foundNobody && <Alert showIcon type="info" title={t('activation.nobody')} />}
-      {asked.data?.pages[0]?.approved.map(({ id, about, ...body }) => (
+      {request.data?.pages[0]?.approved.map(({ id, about, ...body }) => (
         <Alert
           key={id}
           showIcon
@@ -175,7 +175,7 @@ function People({ onIssued }: { onIssued: (issued: Issued) => void }) {
         />
       ))}
       {resetting && <ResetForm key={resetting.id} person={resetting} onClose={() => setResetting(undefined)} />}
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('activation.empty')} />
@@ -185,11 +185,11 @@ function People({ onIssued }: { onIssued: (issued: Issued) => void }) {
               columns={columns}
               rows={items}
               idOf={({ id }) => id}
-              more={asked.hasNextPage ? { busy: asked.isFetchingNextPage, fetch: asked.fetchNextPage } : undefined}
+              more={request.hasNextPage ? { busy: request.isFetchingNextPage, fetch: request.fetchNextPage } : undefined}
             />
           )
         }
-      </Answer>
+      </QueryBoundary>
     </Flex>
   )
 }

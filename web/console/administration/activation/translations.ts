@@ -1,7 +1,7 @@
 /** Words and styles of 激活码 are loaded with its page. */
-import { addWords } from '../../../shared/i18n.ts'
+import { addTranslations } from '../../../shared/i18n.ts'
 import en from '../../../shared/administration/activation/i18n/activation.en.json'
 import zh from '../../../shared/administration/activation/i18n/activation.zh.json'
 import './activation.css'
 
-addWords({ activation: zh }, { activation: en })
+addTranslations({ activation: zh }, { activation: en })

@@ -12,11 +12,11 @@ import {
 } from '#contract/administration/imports'
 import { showMoment } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { usePages } from '../../../shared/query.ts'
+import { usePagedOperation } from '../../../shared/query.ts'
 import { Failed } from '../../../shared/states.tsx'
 import { Choice } from '../../ui/field/Choice.tsx'
 import { SearchField } from '../../ui/field/SearchField.tsx'
-import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import { useCountsText } from './parts.tsx'
 
 const tones: Partial<Record<ImportState, Tone>> = { IMPORTED: 'ok', STOPPED: 'late', UNDONE: 'calm', DISCARDED: 'calm' }
@@ -27,7 +27,7 @@ export function History() {
   const countsText = useCountsText()
   const [q, setQ] = useState('')
   const [kind, setKind] = useState<ImportKind>()
-  const asked = usePages(listImports, { query: { q, limit: 20, ...(kind === undefined ? {} : { kind }) } })
+  const request = usePagedOperation(listImports, { query: { q, limit: 20, ...(kind === undefined ? {} : { kind }) } })
   return (
     <div className="import-history">
       <div className="buttons">
@@ -41,16 +41,16 @@ export function History() {
           onChoose={setKind}
         />
       </div>
-      {asked.error ? (
-        <Failed problem={asked.error} retry={() => void asked.refetch()} />
+      {request.error ? (
+        <Failed problem={request.error} retry={() => void request.refetch()} />
       ) : (
         <Table<ImportSummary>
           size="small"
           rowKey="id"
-          loading={asked.isPending}
+          loading={request.isPending}
           pagination={false}
           locale={{ emptyText: t('imports.history.empty') }}
-          dataSource={asked.data?.items ?? []}
+          dataSource={request.data?.items ?? []}
           columns={[
             {
               title: t('imports.fileName'),
@@ -65,14 +65,14 @@ export function History() {
             { title: t('imports.history.uploadedAt'), render: (_, { uploadedAt }) => showMoment(uploadedAt, language) },
             {
               title: t('imports.state'),
-              render: (_, { state }) => <Mark tone={tones[state] ?? 'wait'}>{t(importStates.words[state])}</Mark>,
+              render: (_, { state }) => <StatusBadge tone={tones[state] ?? 'wait'}>{t(importStates.words[state])}</StatusBadge>,
             },
             { title: t('imports.rows.outcome'), render: (_, row) => countsText(row) },
           ]}
         />
       )}
-      {asked.hasNextPage && (
-        <Button loading={asked.isFetchingNextPage} onClick={() => void asked.fetchNextPage()}>
+      {request.hasNextPage && (
+        <Button loading={request.isFetchingNextPage} onClick={() => void request.fetchNextPage()}>
           {t('imports.history.more')}
         </Button>
       )}

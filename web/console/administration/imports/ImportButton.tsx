@@ -4,7 +4,7 @@ import { useLocation } from 'wouter'
 import { type ImportKind, importKinds, importPermissions } from '#contract/administration/imports'
 import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import './translations.ts'
 
 export interface ImportTarget {
@@ -17,7 +17,7 @@ export interface ImportTarget {
 
 /** Whether the current post may import a kind into an organisation. The server decides; this only hides what it would refuse. */
 export function useMayImport(): (kind: ImportKind, organisationId: string) => boolean {
-  const may = useMay()
+  const may = usePermission()
   const { me } = useSession()
   return (kind, organisationId) => me.zone !== 'intranet' && may('import:records') && may(importPermissions[kind], organisationId)
 }

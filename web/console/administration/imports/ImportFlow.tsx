@@ -71,8 +71,8 @@ export function ImportFlow({ kind, organisationId, variant, onDone }: ImportFlow
 function useImport(importId: string | undefined, onDone: (() => void) | undefined) {
   const queries = useQueryClient()
   const input = { params: { importId: importId ?? '' } }
-  const asked = useOperation(getImport, input, { enabled: importId !== undefined })
-  const { state, version } = asked.data ?? {}
+  const request = useOperation(getImport, input, { enabled: importId !== undefined })
+  const { state, version } = request.data ?? {}
   useOperation(getImport, input, { enabled: state !== undefined && runningImportStates.includes(state), refetchInterval: pollMilliseconds })
   const previous = useRef({ importId, state, version })
   const noteState = useEffectEvent((current: typeof previous.current) => {
@@ -84,7 +84,7 @@ function useImport(importId: string | undefined, onDone: (() => void) | undefine
     if (current.state === 'IMPORTED' && before !== 'IMPORTED') onDone?.()
   })
   useEffect(() => noteState({ importId, state, version }), [importId, state, version])
-  return asked
+  return request
 }
 
 function Facts({ detail }: { detail: ImportDetail }) {

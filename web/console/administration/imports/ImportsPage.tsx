@@ -12,8 +12,8 @@ import { Choice } from '../../ui/field/Choice.tsx'
 import { Field } from '../../ui/field/Field.tsx'
 import { OrganisationField } from '../../ui/field/OrganisationField.tsx'
 import { useAddress } from '../../ui/address.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { usePermission } from '../../ui/permissions.ts'
 import { History } from './History.tsx'
 import { useMayImport } from './ImportButton.tsx'
 import { ImportFlow } from './ImportFlow.tsx'
@@ -34,15 +34,15 @@ export function ImportsPage() {
 function OpenImport({ importId }: { importId: string }) {
   const t = useT()
   const address = useAddress()
-  const asked = useOperation(getImport, { params: { importId } })
-  const { data } = asked
+  const request = useOperation(getImport, { params: { importId } })
+  const { data } = request
   const title = data === undefined ? t('imports.details') : t('imports.button', { kind: t(importKinds.words[data.kind]) })
   const close = <Button onClick={() => address.set({ import: undefined })}>{t('imports.new')}</Button>
   return (
     <Card title={<h2>{title}</h2>} extra={close}>
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {({ kind, organisationId, variant }) => <ImportFlow kind={kind} organisationId={organisationId} variant={variant ?? undefined} />}
-      </Answer>
+      </QueryBoundary>
     </Card>
   )
 }
@@ -51,7 +51,7 @@ function NewImport() {
   const t = useT()
   const address = useAddress()
   const { post } = useSession()
-  const may = useMay()
+  const may = usePermission()
   const mayImport = useMayImport()
   const ownId = post?.organisationId ?? ''
   const kinds = importKinds.filter((each) => mayImport(each, ownId))

@@ -5,8 +5,8 @@ import { getImportMapping, type ImportDetail, type ImportSheet, putImportMapping
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Choice } from '../../ui/field/Choice.tsx'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { DiscardButton } from './parts.tsx'
 
 interface MappingProps {
@@ -15,8 +15,8 @@ interface MappingProps {
 }
 
 export function MappingStep(props: MappingProps) {
-  const asked = useOperation(getImportMapping, { params: { importId: props.detail.id } })
-  return <Answer asked={asked}>{({ sheets }) => <MappingForm {...props} proposed={sheets} />}</Answer>
+  const request = useOperation(getImportMapping, { params: { importId: props.detail.id } })
+  return <QueryBoundary asked={request}>{({ sheets }) => <MappingForm {...props} proposed={sheets} />}</QueryBoundary>
 }
 
 function MappingForm({ detail, proposed, onCancelled }: MappingProps & { proposed: ImportSheet[] }) {
@@ -60,7 +60,7 @@ function MappingForm({ detail, proposed, onCancelled }: MappingProps & { propose
           }
         />
       )}
-      <Refusal problem={saving.problem} />
+      <FormError problem={saving.problem} />
       <div className="buttons">
         <Button type="primary" loading={saving.busy} onClick={save}>
           {t('imports.mapping.confirm')}

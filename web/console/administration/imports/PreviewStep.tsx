@@ -4,7 +4,7 @@ import { useState } from 'react'
 import { commitImport, type ImportDetail, type ImportRow, putImportRow } from '#contract/administration/imports'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { DiscardButton, FailedRowsButton, Notices, StepProgress, useCountsText } from './parts.tsx'
 import { RowEditor } from './RowEditor.tsx'
 import { RowsTable } from './RowsTable.tsx'
@@ -64,7 +64,7 @@ export function PreviewStep({ detail, onBack, onCancelled }: PreviewProps) {
         )}
       />
       <RowEditor detail={detail} row={editing} onClose={() => setEditing(undefined)} />
-      <Refusal problem={committing.problem ?? skipping.problem} />
+      <FormError problem={committing.problem ?? skipping.problem} />
       <div className="buttons">
         <Button
           type="primary"

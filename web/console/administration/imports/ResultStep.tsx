@@ -6,9 +6,9 @@ import { cancelImport, commitImport, dismissImport, type ImportDetail, importSta
 import { showDay } from '../../../shared/dates.ts'
 import { call } from '../../../shared/client.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useWork } from '../../../shared/query.ts'
+import { useAsyncAction } from '../../../shared/query.ts'
 import { Ask } from '../../ui/field/Ask.tsx'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { FailedRowsButton, Notices, StepProgress, useCountsText } from './parts.tsx'
 import { RowsTable } from './RowsTable.tsx'
 
@@ -17,7 +17,7 @@ export function ResultStep({ detail, onRestart }: { detail: ImportDetail; onRest
   const language = useLanguage()
   const countsText = useCountsText()
   const [isAskingUndo, setAskingUndo] = useState(false)
-  const working = useWork((work: () => Promise<unknown>) => work())
+  const working = useAsyncAction((work: () => Promise<unknown>) => work())
   const start = (work: () => Promise<unknown>) => () =>
     void working.run(work).then(
       () => setAskingUndo(false),
@@ -29,7 +29,7 @@ export function ResultStep({ detail, onRestart }: { detail: ImportDetail; onRest
     return (
       <>
         <StepProgress summary={detail} />
-        <Refusal problem={working.problem} />
+        <FormError problem={working.problem} />
         <div className="buttons">
           {state === 'IMPORTING' && <Button onClick={start(() => call(cancelImport, { params }))}>{t('imports.result.stop')}</Button>}
           <span className="quiet">{t('imports.result.background')}</span>
@@ -75,7 +75,7 @@ export function ResultStep({ detail, onRestart }: { detail: ImportDetail; onRest
           {t('imports.undo.effect')}
         </Ask>
       )}
-      <Refusal problem={working.problem} />
+      <FormError problem={working.problem} />
       {nextStep && (
         <Alert
           type="info"

@@ -3,7 +3,7 @@ import { type SyntheticEvent, useState } from 'react'
 import { type ImportDetail, type ImportRow, putImportRow } from '#contract/administration/imports'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
 
 interface RowEditorProps {
   detail: ImportDetail
@@ -61,7 +61,7 @@ function RowForm({ detail, row, onClose }: RowEditorProps & { row: ImportRow }) 
           )
         })}
       </div>
-      <Refusal problem={saving.problem} />
+      <FormError problem={saving.problem} />
       <div className="buttons">
         <Button type="primary" htmlType="submit" loading={saving.busy}>
           {t('imports.preview.save')}

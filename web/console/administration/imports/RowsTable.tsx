@@ -13,7 +13,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Failed } from '../../../shared/states.tsx'
 import { SearchField } from '../../ui/field/SearchField.tsx'
-import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 
 const pageSize = 10
 const tones: Record<RowOutcome, Tone> = {
@@ -41,8 +41,8 @@ export function RowsTable({ detail, renderActions }: RowsTableProps) {
   const filter = filters.find((each) => each === chosen.filter)
   const page = Math.min(chosen.page, Math.max(1, Math.ceil((filter === undefined ? detail.progress.total : counts[filter]) / pageSize)))
   const query = { q: chosen.q, offset: (page - 1) * pageSize, limit: pageSize, ...(filter === undefined ? {} : { filter }) }
-  const asked = useOperation(listImportRows, { params: { importId: detail.id }, query }, { keep: true })
-  const rows = asked.data?.items ?? []
+  const request = useOperation(listImportRows, { params: { importId: detail.id }, query }, { keep: true })
+  const rows = request.data?.items ?? []
   const columns = useColumns(detail, rows, renderActions)
   const options = [
     { value: '', label: `${t('imports.rows.all')} ${detail.progress.total}` },
@@ -63,15 +63,15 @@ export function RowsTable({ detail, renderActions }: RowsTableProps) {
         />
         <SearchField label={t('imports.rows.search')} value={chosen.q} onSearch={(q) => setChosen({ ...chosen, q, page: 1 })} />
       </div>
-      {asked.error ? (
-        <Failed problem={asked.error} retry={() => void asked.refetch()} />
+      {request.error ? (
+        <Failed problem={request.error} retry={() => void request.refetch()} />
       ) : (
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll a wide table
         <div className="import-rows" role="group" tabIndex={0} aria-label={t('imports.rows.title')}>
           <Table<ImportRow>
             size="small"
             rowKey="id"
-            loading={asked.isPending}
+            loading={request.isPending}
             pagination={false}
             locale={{ emptyText: t('imports.rows.empty') }}
             dataSource={rows}
@@ -85,7 +85,7 @@ export function RowsTable({ detail, renderActions }: RowsTableProps) {
         showSizeChanger={false}
         current={page}
         pageSize={pageSize}
-        total={asked.data?.total ?? 0}
+        total={request.data?.total ?? 0}
         onChange={(next) => setChosen({ ...chosen, page: next })}
       />
     </>
@@ -117,7 +117,10 @@ function useColumns(
   return [
     { title: t('imports.rows.sheet'), dataIndex: 'sheet' },
     { title: t('imports.rows.line'), dataIndex: 'line' },
-    { title: t('imports.rows.outcome'), render: (_, { outcome }) => <Mark tone={tones[outcome]}>{t(rowOutcomes.words[outcome])}</Mark> },
+    {
+      title: t('imports.rows.outcome'),
+      render: (_, { outcome }) => <StatusBadge tone={tones[outcome]}>{t(rowOutcomes.words[outcome])}</StatusBadge>,
+    },
     { title: t('imports.actions'), hidden: renderActions === undefined, render: (_, row) => renderActions?.(row) },
     { title: t('imports.rows.problems'), hidden: !hasProblems, render: (_, row) => problemsOf(row) },
     ...filledFields.map(({ key, heading }) => ({

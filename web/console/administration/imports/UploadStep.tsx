@@ -4,9 +4,9 @@ import { getImportTemplate, importRetentionDays, maxImportBytes, uploadImport } 
 import { call, callForFile, Problem } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { useWork } from '../../../shared/query.ts'
+import { useAsyncAction } from '../../../shared/query.ts'
 import { useFile } from '../../../shared/download.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import type { ImportTarget } from './ImportButton.tsx'
 
 const megabytes = maxImportBytes / 2 ** 20
@@ -16,7 +16,7 @@ export function UploadStep({ kind, organisationId, variant, onUploaded }: Import
   const t = useT()
   const query = { kind, ...(variant === undefined ? {} : { variant }) }
   const template = useFile<true>(() => callForFile(getImportTemplate, { query }))
-  const uploading = useWork(async (file: File) => {
+  const uploading = useAsyncAction(async (file: File) => {
     if (file.size > maxImportBytes) throw new Problem('TOO_LARGE', 413, t('imports.upload.tooLarge', { megabytes }))
     const params = { organisationId, importId: newId() }
     await call(uploadImport, { params, query: { ...query, name: Array.from(file.name).slice(-200).join('') }, body: file })
@@ -46,7 +46,7 @@ export function UploadStep({ kind, organisationId, variant, onUploaded }: Import
         <p className="ant-upload-text">{t(uploading.busy ? 'imports.upload.reading' : 'imports.upload.choose')}</p>
         <p className="quiet">{t('imports.upload.limits', { megabytes, days: importRetentionDays })}</p>
       </Upload.Dragger>
-      <Refusal problem={uploading.problem ?? template.problem} />
+      <FormError problem={uploading.problem ?? template.problem} />
     </>
   )
 }

@@ -12,10 +12,10 @@ import {
 } from '#contract/administration/imports'
 import { call, callForFile } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { useOperation, useWork } from '../../../shared/query.ts'
+import { useOperation, useAsyncAction } from '../../../shared/query.ts'
 import { useFile } from '../../../shared/download.ts'
 import { Ask } from '../../ui/field/Ask.tsx'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 
 /** Every sheet, column and row of the file that is not imported. A long list is folded. */
 export function Notices({ importId }: { importId: string }) {
@@ -64,7 +64,7 @@ export function FailedRowsButton({ summary: { id, counts } }: { summary: ImportS
       <Button icon={<DownloadOutlined aria-hidden />} loading={file.taking !== undefined} onClick={() => file.take(true)}>
         {t('imports.downloadFailed')}
       </Button>
-      <Refusal problem={file.problem} />
+      <FormError problem={file.problem} />
     </>
   )
 }
@@ -73,7 +73,7 @@ export function FailedRowsButton({ summary: { id, counts } }: { summary: ImportS
 export function DiscardButton({ importId, onDiscarded }: { importId: string; onDiscarded: () => void }) {
   const t = useT()
   const [isAsking, setAsking] = useState(false)
-  const discarding = useWork(async () => {
+  const discarding = useAsyncAction(async () => {
     await call(cancelImport, { params: { importId } })
     onDiscarded()
   })
@@ -90,7 +90,7 @@ export function DiscardButton({ importId, onDiscarded }: { importId: string; onD
           onKeep={() => setAsking(false)}
         >
           {t('imports.discard.effect')}
-          <Refusal problem={discarding.problem} />
+          <FormError problem={discarding.problem} />
         </Ask>
       )}
     </>

@@ -1,6 +1,6 @@
 /** Loads the texts of 数据导入 with its page or button. */
-import { addWords } from '../../../shared/i18n.ts'
+import { addTranslations } from '../../../shared/i18n.ts'
 import en from '../../../shared/administration/imports/i18n/imports.en.json'
 import zh from '../../../shared/administration/imports/i18n/imports.zh.json'
 
-addWords({ imports: zh }, { imports: en })
+addTranslations({ imports: zh }, { imports: en })

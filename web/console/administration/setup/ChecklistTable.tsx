@@ -7,7 +7,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { pathOf } from '../../ui/areas.ts'
-import { usePages } from '../../ui/permissions.ts'
+import { usePermittedPages } from '../../ui/permissions.ts'
 import type { Checklist } from './Settings.tsx'
 
 const icons = { DONE: CheckCircleOutlined, ADVISED: ExclamationCircleOutlined, MISSING: ClockCircleOutlined }
@@ -15,7 +15,7 @@ const icons = { DONE: CheckCircleOutlined, ADVISED: ExclamationCircleOutlined, M
 export function ChecklistTable({ checklist: { items, finished } }: { checklist: Checklist }) {
   const t = useT()
   const organisationId = useSession().post?.organisationId ?? ''
-  const pages = usePages()()
+  const pages = usePermittedPages()()
   const finishing = useAction(finishSetup)
   const missing = items.filter(({ state }) => state === 'MISSING').length
 

@@ -6,9 +6,9 @@ import type { BodyOf } from '#contract/operation'
 import { getSetupOptions, initialise, putLogo } from '#contract/administration/setup'
 import { Logo } from '../../../shared/branding.tsx'
 import { call } from '../../../shared/client.ts'
-import { deviceId, keep } from '../../../shared/device.ts'
+import { deviceId, saveLocal } from '../../../shared/device.ts'
 import { setLanguage, useLanguage, useT, wordsOf } from '../../../shared/i18n.ts'
-import { useOperation, useWork } from '../../../shared/query.ts'
+import { useOperation, useAsyncAction } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { AdministratorFields, offeredRoles } from './AdministratorFields.tsx'
@@ -39,9 +39,9 @@ async function submit(secret: string, values: Values, logo: File | undefined): P
   let next = 'sms'
   try {
     const { phone = '', password = '' } = administrators[0] ?? {}
-    keep('post', null)
+    saveLocal('post', null)
     const me = await call(signIn, { body: { phone, password, deviceId: deviceId() } })
-    keep('post', me.posts[0]?.id ?? null)
+    saveLocal('post', me.posts[0]?.id ?? null)
     if (logo !== undefined) await call(putLogo, { params: { organisationId }, body: logo })
   } catch {
     // The link is used up by now, so the wizard goes on: it asks for a sign-in if needed, and then for the logo.
@@ -57,7 +57,7 @@ function FirstSteps({ token, areas }: { token: string; areas: readonly Area[] })
   const [index, setIndex] = useState(0)
   const [logo, setLogo] = useState<File>()
   const preview = useMemo(() => logo && URL.createObjectURL(logo), [logo])
-  const saving = useWork((values: Values) => submit(token, values, logo))
+  const saving = useAsyncAction((values: Values) => submit(token, values, logo))
   const step = steps[index] ?? 'top'
 
   /** Fills in the usual names of a local committee, unless the user has typed their own. */

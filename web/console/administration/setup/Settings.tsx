@@ -7,8 +7,8 @@ import { type getChecklist, putDisplayName, putLogo, removeLogo } from '#contrac
 import { Logo, refreshBranding, useBranding } from '../../../shared/branding.tsx'
 import { call, type Problem } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { useOperation, useWork } from '../../../shared/query.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { useOperation, useAsyncAction } from '../../../shared/query.ts'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { LogoPicker } from './LogoPicker.tsx'
 import { DayInput } from './TopFields.tsx'
 import { useState } from 'react'
@@ -19,7 +19,7 @@ export type Checklist = ReturnsOf<typeof getChecklist>
 function useSaving() {
   const t = useT()
   const [outcome, setOutcome] = useState<Problem | 'saved'>()
-  const { run, busy } = useWork((change: () => Promise<unknown>) => change())
+  const { run, busy } = useAsyncAction((change: () => Promise<unknown>) => change())
   function save(change: () => Promise<unknown>): void {
     setOutcome(undefined)
     run(change).then(() => setOutcome('saved'), setOutcome)
@@ -37,7 +37,7 @@ export function TopSettings({ organisationId, checklist: { organisation } }: { o
   const t = useT()
   const params = { organisationId }
   const { save, busy, message } = useSaving()
-  const asked = useOperation(getGoLiveDay, { params })
+  const request = useOperation(getGoLiveDay, { params })
   return (
     <>
       <Descriptions
@@ -48,7 +48,7 @@ export function TopSettings({ organisationId, checklist: { organisation } }: { o
           { label: t('setup.top.area'), children: organisation.areaName },
         ]}
       />
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {(current) => (
           <Form<{ day: string }>
             className="wizard-form"
@@ -64,7 +64,7 @@ export function TopSettings({ organisationId, checklist: { organisation } }: { o
             </Button>
           </Form>
         )}
-      </Answer>
+      </QueryBoundary>
       {message}
     </>
   )

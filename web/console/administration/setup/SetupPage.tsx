@@ -6,10 +6,10 @@ import { getChecklist } from '#contract/administration/setup'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useAddress } from '../../ui/address.ts'
 import { type Page, pathOf } from '../../ui/areas.ts'
-import { usePages } from '../../ui/permissions.ts'
+import { usePermittedPages } from '../../ui/permissions.ts'
 import { useMayImport } from '../imports/ImportButton.tsx'
 import { ImportFlow } from '../imports/ImportFlow.tsx'
 import { SmsSettings } from '../sms/SmsSettings.tsx'
@@ -61,15 +61,15 @@ export function SetupPage() {
   const t = useT()
   const [, navigate] = useLocation()
   const organisationId = useSession().post?.organisationId ?? ''
-  const pages = usePages()()
+  const pages = usePermittedPages()()
   const named = useAddress().get('step')
   const step = steps.find((each) => each === named) ?? 'checklist'
   const [previous, next] = [steps[steps.indexOf(step) - 1], steps[steps.indexOf(step) + 1]]
   const open = (to: Step) => navigate(`/setup?step=${to}`)
-  const asked = useOperation(getChecklist, { params: { organisationId } }, { refetchInterval: refreshMilliseconds })
+  const request = useOperation(getChecklist, { params: { organisationId } }, { refetchInterval: refreshMilliseconds })
   return (
     <div className="page">
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {(checklist) => {
           const itemOf = (each: Step) => checklist.items.find(({ key }) => key === each)
           const item = itemOf(step)
@@ -99,7 +99,7 @@ export function SetupPage() {
             </Wizard>
           )
         }}
-      </Answer>
+      </QueryBoundary>
     </div>
   )
 }

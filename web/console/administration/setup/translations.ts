@@ -1,7 +1,7 @@
 /** Texts and styles of the set-up wizard, loaded with its pages. */
-import { addWords } from '../../../shared/i18n.ts'
+import { addTranslations } from '../../../shared/i18n.ts'
 import en from '../../../shared/administration/setup/i18n/setup.en.json'
 import zh from '../../../shared/administration/setup/i18n/setup.zh.json'
 import './setup.css'
 
-addWords({ setup: zh }, { setup: en })
+addTranslations({ setup: zh }, { setup: en })

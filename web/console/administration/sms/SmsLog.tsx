@@ -6,12 +6,12 @@ import { checkSmsDelivery, searchSmsLog, smsDeliveries, smsOutcomes } from '#con
 import { smsTemplates } from '#contract/administration/smsTemplates'
 import { showExactly } from '../../../shared/dates.ts'
 import { phoneIn } from '../../../shared/digits.ts'
-import { useT, type word } from '../../../shared/i18n.ts'
-import { useAction, usePages } from '../../../shared/query.ts'
+import { useT, type translate } from '../../../shared/i18n.ts'
+import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 
 type Entry = ReturnsOf<typeof checkSmsDelivery>
@@ -19,7 +19,7 @@ type Filter = BodyIn<typeof searchSmsLog>
 
 const tones: Record<Entry['outcome'], Tone> = { ACCEPTED: 'ok', RETRY: 'wait', UNKNOWN: 'wait', REFUSED: 'late', BROKEN: 'bad' }
 
-const columnsOf = (t: typeof word, check: (messageId: string) => void, isChecking: boolean): Column<Entry>[] => [
+const columnsOf = (t: typeof translate, check: (messageId: string) => void, isChecking: boolean): Column<Entry>[] => [
   { key: 'at', title: t('sms.log.at'), cell: ({ at }) => showExactly(at) },
   {
     key: 'phone',
@@ -32,7 +32,7 @@ const columnsOf = (t: typeof word, check: (messageId: string) => void, isCheckin
     title: t('sms.log.outcome'),
     cell: ({ outcome, explanation }) => (
       <>
-        <Mark tone={tones[outcome]}>{t(smsOutcomes.words[outcome])}</Mark>
+        <StatusBadge tone={tones[outcome]}>{t(smsOutcomes.words[outcome])}</StatusBadge>
         {outcome !== 'ACCEPTED' && <div className="quiet sms-explanation">{t(explanation)}</div>}
       </>
     ),
@@ -60,7 +60,7 @@ export function SmsLog() {
   const t = useT()
   const params = { organisationId: useSession().post?.organisationId ?? '' }
   const [filter, setFilter] = useState<Filter>({})
-  const asked = usePages(searchSmsLog, { params, query: { limit: 50 }, body: filter })
+  const request = usePagedOperation(searchSmsLog, { params, query: { limit: 50 }, body: filter })
   const checking = useAction(checkSmsDelivery)
   const columns = columnsOf(t, (messageId) => void checking.run({ params: { ...params, messageId } }).catch(() => {}), checking.busy)
   const choice = <Value extends string>(
@@ -91,7 +91,7 @@ export function SmsLog() {
         <span className="quiet">{t('sms.log.kept')}</span>
       </Flex>
       {checking.problem && <Alert type="warning" showIcon title={checking.problem.message} />}
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('sms.log.empty')} />
@@ -101,11 +101,11 @@ export function SmsLog() {
               columns={columns}
               rows={items}
               idOf={({ id }) => id}
-              more={asked.hasNextPage ? { busy: asked.isFetchingNextPage, fetch: asked.fetchNextPage } : undefined}
+              more={request.hasNextPage ? { busy: request.isFetchingNextPage, fetch: request.fetchNextPage } : undefined}
             />
           )
         }
-      </Answer>
+      </QueryBoundary>
     </Flex>
   )
 }

@@ -8,16 +8,16 @@ import { phoneIn } from '../../../shared/digits.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { SettingsForm } from './SettingsForm.tsx'
 import './translations.ts'
 
 export function SmsSettings() {
   const t = useT()
   const params = { organisationId: useSession().post?.organisationId ?? '' }
-  const asked = useOperation(getSmsSettings, { params })
+  const request = useOperation(getSmsSettings, { params })
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(overview) => (
         <div className="sms-settings">
           {overview.fault !== null && <Alert type="error" showIcon title={t('sms.fault')} description={t(overview.fault)} />}
@@ -26,7 +26,7 @@ export function SmsSettings() {
           {(overview.settings !== null || overview.hasSmsUrl) && <TestMessage params={params} lastTest={overview.lastTest} />}
         </div>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }
 

@@ -19,14 +19,14 @@ import { useAction, useOperation } from '../../../shared/query.ts'
 import { Ask } from '../../ui/field/Ask.tsx'
 import { Choice } from '../../ui/field/Choice.tsx'
 import { DayField } from '../../ui/field/DayField.tsx'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
 import { LongText } from '../../ui/field/LongText.tsx'
 import { NumberField } from '../../ui/field/NumberField.tsx'
 import { type Person, PersonField } from '../../ui/field/PersonField.tsx'
 import { useAddress } from '../../ui/address.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { Beside } from '../../ui/list/SplitView.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { SplitView } from '../../ui/list/SplitView.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 import { type Chosen, WithAssessment } from './Chosen.tsx'
 
@@ -45,11 +45,11 @@ const noVotes = { GOOD: 0, FAIRLY_GOOD: 0, AVERAGE: 0, POOR: 0 }
 export const AppraisalPage = () => <WithAssessment>{({ params }) => <Whole params={params} />}</WithAssessment>
 
 function Whole({ params }: Pick<Props, 'params'>) {
-  const asked = useOperation(getAppraisal, { params }, { refetchInterval: followMilliseconds })
+  const request = useOperation(getAppraisal, { params }, { refetchInterval: followMilliseconds })
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {({ appraisal }) => (appraisal ? <Running params={params} held={appraisal} /> : <Plan params={params} />)}
-    </Answer>
+    </QueryBoundary>
   )
 }
 
@@ -89,7 +89,7 @@ function Plan({ params, held, onDone }: Pick<Props, 'params'> & { held?: Held; o
           </Button>
         ))}
       </div>
-      <Refusal problem={problem} except={['body.meetsOn', 'body.focus']} />
+      <FormError problem={problem} except={['body.meetsOn', 'body.focus']} />
       <div className="buttons">
         <Button type="primary" loading={busy} onClick={() => void run({ params, body }).then(onDone, () => {})}>
           {t(held ? 'appraisal.save' : 'appraisal.call')}
@@ -110,7 +110,7 @@ function Running({ params, held }: Props) {
   if (planning) return <Plan params={params} held={held} onDone={() => setPlanning(false)} />
   const open = reports.find(({ memberId }) => memberId === address.get('secretary'))
   const isWritten = (text: string) => (
-    <Mark tone={text === '' ? 'calm' : 'ok'}>{t(text === '' ? 'appraisal.unwritten' : 'appraisal.written')}</Mark>
+    <StatusBadge tone={text === '' ? 'calm' : 'ok'}>{t(text === '' ? 'appraisal.unwritten' : 'appraisal.written')}</StatusBadge>
   )
   const tally = (band: Band, { memberId, name, votes }: Report) =>
     state === 'DURING' ? (
@@ -145,7 +145,7 @@ function Running({ params, held }: Props) {
   ]
   const onPaper = voters.filter(({ hasAccount }) => !hasAccount).map(({ name }) => name)
   return (
-    <Beside
+    <SplitView
       list={
         <section className="stack">
           <ol className="appraisal-steps">
@@ -224,7 +224,7 @@ function Step({ params, held: { state }, paper, children }: Props & { paper: Pap
     )
   return (
     <>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
       <div className="buttons">
         <Button type="primary" loading={busy} onClick={() => ask('step')}>
           {t(`appraisal.to.${to}`)}
@@ -269,7 +269,7 @@ function One({ params, held: { state }, report }: Props & { report: Report }) {
               />
             </Field>
           )}
-          <Refusal problem={problem} except={[`body.${name}`]} />
+          <FormError problem={problem} except={[`body.${name}`]} />
           <div className="buttons">
             <Button
               type="primary"

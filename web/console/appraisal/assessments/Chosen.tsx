@@ -9,8 +9,8 @@ import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import { Choice } from '../../ui/field/Choice.tsx'
 import { pathTo, useAddress } from '../../ui/address.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import './translations.ts'
 
 export interface Chosen {
@@ -30,9 +30,9 @@ export function WithAssessment({ children, tools, first }: Props) {
   const t = useT()
   const address = useAddress()
   const organisationId = useSession().post?.organisationId ?? ''
-  const asked = useOperation(listAssessments, { params: { organisationId } })
+  const request = useOperation(listAssessments, { params: { organisationId } })
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {({ items }) => {
         const assessment = items.find(({ id }) => id === address.get('assessment')) ?? items[0]
         if (assessment === undefined)
@@ -47,13 +47,13 @@ export function WithAssessment({ children, tools, first }: Props) {
                 nameOf={(each) => items.find(({ id }) => id === each)?.title ?? ''}
                 onChoose={(chosen) => address.set({ assessment: chosen })}
               />
-              <Mark tone={assessment.state === 'CLOSED' ? 'ok' : 'calm'}>{t(assessmentStates.words[assessment.state])}</Mark>
+              <StatusBadge tone={assessment.state === 'CLOSED' ? 'ok' : 'calm'}>{t(assessmentStates.words[assessment.state])}</StatusBadge>
               {tools}
             </div>
             {children({ assessment, params: { organisationId, assessmentId: assessment.id } })}
           </div>
         )
       }}
-    </Answer>
+    </QueryBoundary>
   )
 }

@@ -7,15 +7,15 @@ import { closeAssessment, getAssessmentArchive, listResults, resultStates, tellR
 import '../../../shared/appraisal/assessments/assessed/results.ts'
 import { callForFile } from '../../../shared/client.ts'
 import { showDayOfMonth } from '../../../shared/dates.ts'
-import { useLanguage, useT, word } from '../../../shared/i18n.ts'
+import { useLanguage, useT, translate } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useFile } from '../../../shared/download.ts'
 import { Ask } from '../../ui/field/Ask.tsx'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { useAddress } from '../../ui/address.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { Beside } from '../../ui/list/SplitView.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { SplitView } from '../../ui/list/SplitView.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 import { type Chosen, WithAssessment } from './Chosen.tsx'
 import { UnitResult } from './UnitResult.tsx'
@@ -34,14 +34,14 @@ const tones = {
   FINAL: 'ok',
 } as const
 
-const markOf = ({ state }: Unit) => <Mark tone={tones[state]}>{word(resultStates.words[state])}</Mark>
+const markOf = ({ state }: Unit) => <StatusBadge tone={tones[state]}>{translate(resultStates.words[state])}</StatusBadge>
 
 export const ResultsPage = () => <WithAssessment>{(chosen) => <Units {...chosen} />}</WithAssessment>
 
 function Units(chosen: Chosen) {
   const [t, language, address] = [useT(), useLanguage(), useAddress()]
-  const asked = useOperation(listResults, { params: chosen.params })
-  const open = asked.data?.items.find(({ sessionId }) => sessionId === address.get('unit'))
+  const request = useOperation(listResults, { params: chosen.params })
+  const open = request.data?.items.find(({ sessionId }) => sessionId === address.get('unit'))
   const columns: Column<Unit>[] = [
     { key: 'unit', title: t('results.unit'), cell: ({ unitName }) => unitName },
     { key: 'band', title: t('results.band'), cell: ({ band }) => (band === null ? '—' : t(bands.words[band])) },
@@ -54,9 +54,9 @@ function Units(chosen: Chosen) {
     },
   ]
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(listed) => (
-        <Beside
+        <SplitView
           list={
             <section className="stack">
               <Acts {...chosen} listed={listed} />
@@ -79,7 +79,7 @@ function Units(chosen: Chosen) {
           onClose={() => address.set({ unit: undefined })}
         />
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }
 
@@ -98,7 +98,7 @@ function Acts({ assessment, params, listed: { items, obstacle } }: Chosen & { li
           {t('results.archive')}
         </Button>
         <span className="quiet">{t('results.archiveHolds')}</span>
-        <Refusal problem={archive.problem} />
+        <FormError problem={archive.problem} />
       </div>
     )
   if (count === 0 && obstacle !== null) return <p className="quiet">{t(obstacle)}</p>
@@ -125,7 +125,7 @@ function Acts({ assessment, params, listed: { items, obstacle } }: Chosen & { li
           </Button>
         </div>
       )}
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </>
   )
 }

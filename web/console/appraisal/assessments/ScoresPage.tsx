@@ -11,9 +11,9 @@ import { Marks } from '../../../shared/appraisal/assessments/sessions/Calibratio
 import { Panel, Refused, Steps } from '../../../shared/appraisal/assessments/sessions/parts.tsx'
 import { followMilliseconds, isLive, tones } from '../../../shared/appraisal/assessments/sessions/translations.ts'
 import { useAddress } from '../../ui/address.ts'
-import { Beside } from '../../ui/list/SplitView.tsx'
+import { SplitView } from '../../ui/list/SplitView.tsx'
 import { Listing } from '../../ui/list/Listing.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type Chosen, WithAssessment } from './Chosen.tsx'
 
 type Row = ReturnsOf<typeof listProgress>['items'][number]
@@ -27,16 +27,16 @@ const counts = ({ standing }: Expert) => standing === 'GIVEN' || standing === 'A
 function Progress(chosen: Chosen) {
   const [t, language] = [useT(), useLanguage()]
   const address = useAddress()
-  const asked = useOperation(listProgress, { params: chosen.params }, { refetchInterval: 2 * followMilliseconds })
-  const open = asked.data?.items.find(({ id }) => id === address.get('session'))
+  const request = useOperation(listProgress, { params: chosen.params }, { refetchInterval: 2 * followMilliseconds })
+  const open = request.data?.items.find(({ id }) => id === address.get('session'))
   const given = ({ panel }: Row) => `${panel.filter(({ standing }) => standing === 'GIVEN').length} / ${panel.filter(counts).length}`
-  const stateOf = ({ state }: Row) => <Mark tone={tones[state]}>{t(sessionStates.words[state])}</Mark>
+  const stateOf = ({ state }: Row) => <StatusBadge tone={tones[state]}>{t(sessionStates.words[state])}</StatusBadge>
   const awaited = (row: Row) => (hasEnded(row) ? row.panel.filter(({ owes }) => owes).map(({ name }) => name) : [])
   return (
-    <Beside
+    <SplitView
       list={
         <Listing
-          asked={asked}
+          asked={request}
           empty={t('sessions.office.none')}
           label={t('sessions.office.title')}
           idOf={({ id }) => id}

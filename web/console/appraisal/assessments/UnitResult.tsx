@@ -5,7 +5,7 @@ import type { z } from 'zod'
 import type { Indicator } from '#contract/appraisal/assessments'
 import type { ReturnsOf } from '#contract/operation'
 import { getResult, getResultPaper, listResultRows, putFinding, tellResult } from '#contract/appraisal/results'
-import { inPoints, proposedWords } from '#rules'
+import { formatPoints, proposedWords } from '#rules'
 import { Appeals, Lines, Outcome, type Told, ToMend, Words } from '../../../shared/appraisal/assessments/assessed/Feedback.tsx'
 import { callForFile } from '../../../shared/client.ts'
 import { showDay } from '../../../shared/dates.ts'
@@ -14,10 +14,10 @@ import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useFile } from '../../../shared/download.ts'
 import { useDraft } from '../../ui/field/draft.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { NumberField } from '../../ui/field/NumberField.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import type { Chosen } from './Chosen.tsx'
 
 interface Params {
@@ -30,10 +30,10 @@ type Declared = z.output<typeof Indicator>
 export function UnitResult({ assessment: { scheme, state, organisationId }, sessionId }: Chosen & { sessionId: string }) {
   const t = useT()
   const params = { organisationId, sessionId }
-  const asked = useOperation(getResult, { params })
+  const request = useOperation(getResult, { params })
   const toFind = scheme.indicators.filter(({ kind, formula }) => ['DEDUCTION', 'BONUS', 'VETO'].includes(kind) && formula === undefined)
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(result) => {
         const { draft, seen, versions, measured } = result
         const shown = draft ?? versions[0]
@@ -51,7 +51,7 @@ export function UnitResult({ assessment: { scheme, state, organisationId }, sess
           </>
         )
       }}
-    </Answer>
+    </QueryBoundary>
   )
 }
 
@@ -66,7 +66,7 @@ function Finding({ params, indicator, result }: { params: Params; indicator: Dec
     ? t('results.none')
     : kind === 'VETO'
       ? t('results.vetoed')
-      : `${kind === 'BONUS' ? '+' : '−'}${inPoints(last.value)}`
+      : `${kind === 'BONUS' ? '+' : '−'}${formatPoints(last.value)}`
   if (findingId === undefined)
     return (
       <div className="apart">
@@ -90,7 +90,7 @@ function Finding({ params, indicator, result }: { params: Params; indicator: Dec
         draft={draft}
         asks={{
           holds: kind === 'VETO' && { type: 'yes/no', label: t('results.holds', { name }) },
-          value: kind !== 'VETO' && { type: 'own', label: t('results.howMany', { name, most: inPoints(weight) }), field },
+          value: kind !== 'VETO' && { type: 'own', label: t('results.howMany', { name, most: formatPoints(weight) }), field },
           reason: { type: 'text', label: t('results.reason'), longest: 500, lines: 2, wide: true },
         }}
         action={action}
@@ -156,7 +156,7 @@ function Letters({ params, result: { versions } }: { params: Params; result: Who
           </Button>
         </div>
       ))}
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </>
   )
 }

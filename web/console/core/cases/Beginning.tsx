@@ -11,7 +11,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Field } from '../../ui/field/Field.tsx'
 import { AreaField } from '../../party-life/floating/AreaField.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useUndo } from '../../ui/undo.tsx'
 import { newIdFor } from '../../ui/field/draft.ts'
 import { CaseForm } from './CaseForm.tsx'
@@ -33,7 +33,7 @@ interface BeginningProps {
 }
 
 export function Beginning({ procedure, about, like, known, texts = [], ...rest }: BeginningProps) {
-  const asked = useOperation(getProcedure, { params: { code: procedure }, query: {} })
+  const request = useOperation(getProcedure, { params: { code: procedure }, query: {} })
   const shown = useOperation(getShown, { params: { caseId: about ?? '' } }, { enabled: about !== undefined })
   if (about !== undefined && shown.isPending) return null
   if (procedure === 'election')
@@ -53,7 +53,7 @@ export function Beginning({ procedure, about, like, known, texts = [], ...rest }
   const textsFor = (guide: Guide) =>
     Object.fromEntries(texts.flatMap(([key, text]) => answerOf(formOf(guide, guide.opens)[key]?.type, text).map((answer) => [key, answer])))
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(guide) => (
         <Form
           key={from}
@@ -63,7 +63,7 @@ export function Beginning({ procedure, about, like, known, texts = [], ...rest }
           {...rest}
         />
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }
 

@@ -7,7 +7,7 @@ import {
   type Answers,
   asked,
   type Attached,
-  type Carried,
+  type CompiledCondition,
   type Chosen,
   type Field as Question,
   type Form,
@@ -18,12 +18,12 @@ import {
 } from '#procedures'
 import type { Problem } from '../../../shared/client.ts'
 import { phoneIn } from '../../../shared/digits.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { optionsInOrder } from '../../../shared/options.ts'
 import { shownAs, typed, yearsAround } from '../../../shared/core/cases/typed.ts'
 import { Choice } from '../../ui/field/Choice.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
 import { EntryField } from '../../ui/field/EntryField.tsx'
 import { Files } from '../../ui/field/Files.tsx'
 import { useSaveKey } from '../../ui/field/first.ts'
@@ -35,7 +35,7 @@ const GroundControl = lazy(async () => ({ default: (await import('../../director
 interface CaseFormProps {
   /** The procedure whose form it is, where something on record may be chosen. */
   code?: string | undefined
-  form: Form<Carried>
+  form: Form<CompiledCondition>
   /** By which what is typed is found again, also after a reload; null: the next one here is somebody else. */
   name: string | null
   act: string
@@ -67,7 +67,7 @@ export function CaseForm({
   last,
 }: CaseFormProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const draft = useDraft<Answers>(`case.${name ?? 'new'}`, before, name === null ? Object.keys(form) : [])
   const { value: answers } = draft
   const [tried, setTried] = useState(false)
@@ -92,7 +92,12 @@ export function CaseForm({
       {questions.map(([key, field]) => {
         const fault = tried ? faults.get(key) : undefined
         return (
-          <Field key={key} label={say(field.words)} wrong={fault === undefined ? problem?.of(`body.answers.${key}`) : say(fault)} wide>
+          <Field
+            key={key}
+            label={localize(field.words)}
+            wrong={fault === undefined ? problem?.of(`body.answers.${key}`) : localize(fault)}
+            wide
+          >
             <Control
               code={code}
               name={key}
@@ -105,7 +110,7 @@ export function CaseForm({
         )
       })}
       {last}
-      <Refusal problem={problem} except={['body.answers']} />
+      <FormError problem={problem} except={['body.answers']} />
       <div className="buttons">
         <Button type="primary" htmlType="submit" loading={busy}>
           {act}
@@ -125,16 +130,16 @@ interface ControlProps {
   /** Of the label. */
   id?: string
   organisationId: string | undefined
-  field: Question<Carried>
+  field: Question<CompiledCondition>
   value: unknown
   onChange: (value: unknown) => void
 }
 
 export function Control({ code, name, organisationId = '', field: { type, long, options = {} }, value, onChange, ...rest }: ControlProps) {
-  const say = useSay()
+  const localize = useLocalize()
   const t = useT()
   const today = useToday()
-  const listed = optionsInOrder(options).map(([key, words]) => ({ value: key, label: say(words) }))
+  const listed = optionsInOrder(options).map(([key, words]) => ({ value: key, label: localize(words) }))
   if (type === 'person') return <PersonControl value={value as Person | undefined} onChange={onChange} />
   if (type === 'entry') return <EntryField {...rest} code={code} name={name} value={value as Chosen | undefined} onEntry={onChange} />
   if (type === 'files') return <Files files={(value ?? []) as Attached[]} onFiles={onChange} />

@@ -24,11 +24,11 @@ import { Voices } from '../../../shared/core/cases/Voices.tsx'
 import { addressOf, callForFile } from '../../../shared/client.ts'
 import { showDay, showUntil } from '../../../shared/dates.ts'
 import { ElectionPart } from '../../../shared/membership/elections/late.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
 import { useAddress } from '../../ui/address.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useMayBegin } from '../../ui/permissions.ts'
 import { PlaceLink } from '../../ui/PlaceLink.tsx'
 import { Facts } from '../../ui/list/Facts.tsx'
@@ -47,15 +47,15 @@ interface CaseRecordProps {
 
 export function CaseRecord({ organisationId, caseId }: CaseRecordProps) {
   // Another unit may have moved it a moment ago.
-  const asked = useOperation(getCase, { params: { organisationId, caseId } }, { staleTime: 0 })
-  const whole = asked.data
+  const request = useOperation(getCase, { params: { organisationId, caseId } }, { staleTime: 0 })
+  const whole = request.data
   const guide = useGuide(whole)
   if (whole?.procedure === 'report') return <ReportRecord organisationId={organisationId} caseId={caseId} />
   if (whole?.procedure === 'admission') return <AdmissionRecord organisationId={organisationId} admissionId={caseId} />
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(shown) => (guide === undefined ? null : <Shown organisationId={organisationId} whole={shown} guide={guide} />)}
-    </Answer>
+    </QueryBoundary>
   )
 }
 
@@ -66,7 +66,7 @@ const mostRows = 10
 
 function Shown({ organisationId, whole, guide }: { organisationId: string; whole: CaseShown; guide: Guide }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const address = useAddress()
   const mayBegin = useMayBegin()
@@ -80,7 +80,7 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
   const said = whole.entries
     .map((entry, i) => ({
       entry,
-      rows: i === 0 || overruledIn(guide, whole.entries, i, say).length > 0 ? [] : newIn(guide, whole.entries, i, say),
+      rows: i === 0 || overruledIn(guide, whole.entries, i, localize).length > 0 ? [] : newIn(guide, whole.entries, i, localize),
     }))
     .filter(({ rows }) => rows.length > 0)
   const isLong = ({ entry, rows }: (typeof said)[number]) => entry.paper !== null && rows.length > mostRows
@@ -88,8 +88,8 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
   const letter = said.findLast(isLong)?.entry
   /** In the time line, what holds no more is called so. Of the opening that alone is told, since the rest stands above. */
   const saidThen = (i: number) => {
-    const overruled = overruledIn(guide, whole.entries, i, say)
-    return (i === 0 ? overruled : newIn(guide, whole.entries, i, say)).map(([question, answer]): [string, string] => [
+    const overruled = overruledIn(guide, whole.entries, i, localize)
+    return (i === 0 ? overruled : newIn(guide, whole.entries, i, localize)).map(([question, answer]): [string, string] => [
       overruled.some((row) => String(row) === String([question, answer])) ? t('console.cases.former', { question }) : question,
       answer,
     ])
@@ -110,39 +110,39 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
   return (
     <div className="stack">
       <p>
-        <b>{[isAboutMember(whole.procedure) && nameIn(opening?.answers), say(whole.words)].filter(Boolean).join(' · ')}</b> ·{' '}
-        {say(whole.stateWords)}
+        <b>{[isAboutMember(whole.procedure) && nameIn(opening?.answers), localize(whole.words)].filter(Boolean).join(' · ')}</b> ·{' '}
+        {localize(whole.stateWords)}
         {whole.until !== undefined && ` · ${t('console.cases.standsUntil', { day: showDay(whole.until, language) })}`}
       </p>
       {whole.waitsFor.map(({ name, stands, due, time, late, yours }) => (
         <p key={`${name.zh} ${stands?.zh}`} className={yours ? undefined : 'quiet'}>
-          {yours ? t('console.cases.yours') : say(name)}
-          {stands && ` · ${say(stands)}`}
+          {yours ? t('console.cases.yours') : localize(name)}
+          {stands && ` · ${localize(stands)}`}
           {due !== null && ` · ${t('console.cases.until', { day: showUntil(due, time, language) })}`}{' '}
           {late === true && <span className="flag late">{t('shared.turn.late')}</span>}
         </p>
       ))}
-      {whole.notice && <p className="quiet">{say(whole.notice)}</p>}
+      {whole.notice && <p className="quiet">{localize(whole.notice)}</p>}
       {whole.alike.length > 0 && <p className="late">{t('console.cases.alike', { numbers: whole.alike.map(numberInParts).join('、') })}</p>}
       {whole.parts?.map(({ id, words, stateWords }) => (
         <p key={id}>
           <Button type="link" onClick={() => address.set({ case: id })}>
-            {say(words)}
+            {localize(words)}
           </Button>
-          {say(stateWords)}
+          {localize(stateWords)}
         </p>
       ))}
       {spoken.map(({ entry, rows }) => (
         <div key={entry.id} className="last-word">
           <p>
-            <b>{say(entry.by)}</b> <span className="quiet">{say(entry.words)}</span>
+            <b>{localize(entry.by)}</b> <span className="quiet">{localize(entry.words)}</span>
           </p>
           <Rows rows={rows} />
         </div>
       ))}
       {letter?.paper && (
         <p>
-          <Paper organisationId={organisationId} caseId={whole.id} entryId={letter.id} name={say(letter.paper)} />
+          <Paper organisationId={organisationId} caseId={whole.id} entryId={letter.id} name={localize(letter.paper)} />
         </p>
       )}
       <Steps organisationId={organisationId} whole={whole} guide={guide} />
@@ -177,7 +177,7 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
       {guide.local && <Voices about={whole.id} className="last-word" />}
       {whole.clocks.map(({ words, sentence }) => (
         <p key={words.zh} className="quiet">
-          {say(words)}：{say(sentence)}
+          {localize(words)}：{localize(sentence)}
         </p>
       ))}
       <h3>{t('console.cases.happened')}</h3>
@@ -187,14 +187,14 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
           .toReversed()
           .map(({ entry, i }) => (
             <li key={entry.id}>
-              <b>{say(entry.words)}</b> <span className="quiet">{[whenTaken(guide, entry), say(entry.by)].join(' · ')}</span>{' '}
+              <b>{localize(entry.words)}</b> <span className="quiet">{[whenTaken(guide, entry), localize(entry.by)].join(' · ')}</span>{' '}
               {!spoken.some((one) => one.entry === entry) && <Rows rows={saidThen(i)} />}
               {(entry.paper !== null || (entry === opening && isForSomebody && kindOf(whole.procedure) !== 'past')) && (
                 <Paper
                   organisationId={organisationId}
                   caseId={whole.id}
                   entryId={entry.id}
-                  name={entry.paper === null ? t('console.cases.receipt') : say(entry.paper)}
+                  name={entry.paper === null ? t('console.cases.receipt') : localize(entry.paper)}
                 />
               )}
             </li>
@@ -207,8 +207,8 @@ function Shown({ organisationId, whole, guide }: { organisationId: string; whole
 }
 
 function Said({ guide, form, answers }: { guide: Guide; form: string | null; answers: Answers }) {
-  const say = useSay()
-  return <Rows rows={answersInWords(formOf(guide, form), answers, say)} />
+  const localize = useLocalize()
+  return <Rows rows={answersInWords(formOf(guide, form), answers, localize)} />
 }
 
 const Rows = ({ rows }: { rows: readonly [question: string, answer: string][] }) => (rows.length === 0 ? null : <Facts facts={rows} />)
@@ -216,11 +216,11 @@ const Rows = ({ rows }: { rows: readonly [question: string, answer: string][] })
 /** Numbers in full, for whoever says why. */
 function Reveal({ organisationId, whole, guide }: { organisationId: string; whole: CaseShown; guide: Guide }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const reading = useAction(revealCase)
   const [answers, setAnswers] = useState<Answers>()
   if (answers !== undefined) {
-    const numbers = answersInWords(formOf(guide, guide.opens), answers, say).filter(([, answer]) =>
+    const numbers = answersInWords(formOf(guide, guide.opens), answers, localize).filter(([, answer]) =>
       /\d{10}/.test(answer.replaceAll(' ', '')),
     )
     return (
@@ -283,7 +283,7 @@ function Erasing({ organisationId, whole }: { organisationId: string; whole: Cas
       <Field label={t('console.cases.eraseWhy')} wide>
         <Input value={why} required maxLength={200} onChange={(event) => setWhy(event.target.value)} />
       </Field>
-      <Refusal problem={erasing.problem} />
+      <FormError problem={erasing.problem} />
       <div className="buttons">
         <Button danger htmlType="submit" loading={erasing.busy}>
           {t('console.cases.eraseSure')}

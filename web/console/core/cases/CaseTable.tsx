@@ -5,12 +5,12 @@ import { getProcedure } from '#contract/core/procedures'
 import type { ReturnsOf } from '#contract/operation'
 import { isEmpty } from '#procedures'
 import { answerInWords, formOf, type Guide } from '../../../shared/core/cases/said.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
-import { useOperation, usePages } from '../../../shared/query.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { useOperation, usePagedOperation } from '../../../shared/query.ts'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useAddress } from '../../ui/address.ts'
 import { useMayBegin } from '../../ui/permissions.ts'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 
 type Row = ReturnsOf<typeof listCases>['items'][number]
@@ -26,41 +26,41 @@ interface CaseTableProps {
 
 export function CaseTable({ organisationId, procedure, filed, plain = false }: CaseTableProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const mayBegin = useMayBegin()
   const address = useAddress()
   const guide = useOperation(getProcedure, { params: { code: procedure }, query: {} }).data
   const query = { view: 'all' as const, procedure, limit: 50, ...(filed === undefined ? {} : { filed }) }
-  const asked = usePages(listCases, { params: { organisationId }, query })
+  const request = usePagedOperation(listCases, { params: { organisationId }, query })
   const columns = useCaseColumns(guide)
-  const rows = asked.data?.items ?? []
+  const rows = request.data?.items ?? []
   if (guide === undefined) return null
   return (
-    <section aria-label={say(guide.words)}>
+    <section aria-label={localize(guide.words)}>
       <header>
-        <h3>{say(guide.words)}</h3>
+        <h3>{localize(guide.words)}</h3>
         {!plain && mayBegin(guide.begins, organisationId) && (
           <Button onClick={() => address.set({ new: procedure, case: undefined })}>{t('console.cases.add')}</Button>
         )}
         {!plain && <Button onClick={() => address.set({ list: procedure })}>{t('console.print')}</Button>}
       </header>
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {() =>
           rows.length === 0 ? (
             <p className="quiet">{t('console.cases.noneYet')}</p>
           ) : (
             <Rows
-              label={say(guide.words)}
+              label={localize(guide.words)}
               columns={columns}
               rows={rows}
               idOf={({ id }) => id}
               openId={address.get('case')}
               {...(plain ? {} : { onOpen: ({ id }: Row) => address.set({ case: id, new: undefined }) })}
-              more={asked.hasNextPage ? { busy: asked.isFetchingNextPage, fetch: () => void asked.fetchNextPage() } : undefined}
+              more={request.hasNextPage ? { busy: request.isFetchingNextPage, fetch: () => void request.fetchNextPage() } : undefined}
             />
           )
         }
-      </Answer>
+      </QueryBoundary>
     </section>
   )
 }
@@ -71,28 +71,28 @@ export const listedIn = (guide: Guide | undefined) =>
 
 /** What a case is, among cases of every kind: the procedure, and the answers that lists show. */
 export function CaseInWords({ row: { procedure, words, said } }: { row: Row }) {
-  const say = useSay()
+  const localize = useLocalize()
   const guide = useOperation(getProcedure, { params: { code: procedure }, query: {} }).data
-  const answers = listedIn(guide).flatMap(([key, field]) => (isEmpty(said[key]) ? [] : [answerInWords(field, said[key], say)]))
-  return [say(words), ...answers].join(' · ')
+  const answers = listedIn(guide).flatMap(([key, field]) => (isEmpty(said[key]) ? [] : [answerInWords(field, said[key], localize)]))
+  return [localize(words), ...answers].join(' · ')
 }
 
 export function useCaseColumns(guide: Guide | undefined): Column<Row>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   return [
     ...listedIn(guide).map(([key, field]): Column<Row> => {
       return {
         key,
-        title: say(field.short ?? field.words),
-        cell: ({ said }) => (isEmpty(said[key]) ? '—' : answerInWords(field, said[key], say)),
+        title: localize(field.short ?? field.words),
+        cell: ({ said }) => (isEmpty(said[key]) ? '—' : answerInWords(field, said[key], localize)),
       }
     }),
     {
       key: 'state',
       title: t('console.cases.state'),
       cell: ({ stateWords, late }) => (
-        <Mark tone={late ? 'late' : 'calm'}>{`${say(stateWords)}${late ? ` · ${t('console.cases.late')}` : ''}`}</Mark>
+        <StatusBadge tone={late ? 'late' : 'calm'}>{`${localize(stateWords)}${late ? ` · ${t('console.cases.late')}` : ''}`}</StatusBadge>
       ),
     },
   ]

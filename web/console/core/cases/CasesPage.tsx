@@ -10,17 +10,17 @@ import { countCases } from '#contract/portal/overview'
 import { showUntil } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { useFewNames } from '../../../shared/fewNames.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
-import { useAction, useOperation, usePages } from '../../../shared/query.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { AreaField } from '../../party-life/floating/AreaField.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useAddress } from '../../ui/address.ts'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { useUndo } from '../../ui/undo.tsx'
-import { Beside } from '../../ui/list/SplitView.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { SplitView } from '../../ui/list/SplitView.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 import { CaseRecord } from './CaseRecord.tsx'
 import { CaseInWords } from './CaseTable.tsx'
@@ -41,16 +41,16 @@ export function CasesPage() {
   const isCounted = view in caseMeasures && q === undefined
   const system = isCounted ? address.get('system') : undefined
   const area = address.get('area')
-  const asked = usePages(listCases, { params: { organisationId }, query: { view, system, area, q, limit: 50 } })
-  const rows = asked.data?.items ?? []
+  const request = usePagedOperation(listCases, { params: { organisationId }, query: { view, system, area, q, limit: 50 } })
+  const rows = request.data?.items ?? []
   const open = address.get('case')
   const opening = address.get('new') !== undefined
   // An agency serves people; a party organisation writes down its own.
-  const serves = !useMay()('read:organisation')
+  const serves = !usePermission()('read:organisation')
   const opens = serves ? 'console.cases.open' : 'console.cases.add'
   const columns = useColumns(view === 'waiting' && q === undefined)
   return (
-    <Beside
+    <SplitView
       list={
         <>
           <div className="toolbar">
@@ -86,7 +86,7 @@ export function CasesPage() {
             </Button>
           </div>
           {view === 'waiting' && <Together organisationId={organisationId} rows={rows} />}
-          <Answer asked={{ ...asked, data: asked.data }}>
+          <QueryBoundary asked={{ ...request, data: request.data }}>
             {() =>
               rows.length === 0 ? (
                 <p className="quiet">
@@ -106,11 +106,11 @@ export function CasesPage() {
                   idOf={({ id }) => id}
                   openId={open}
                   onOpen={({ id, receivedBy }) => address.set({ case: id, at: isCounted ? receivedBy : undefined, new: undefined })}
-                  more={asked.hasNextPage ? { busy: asked.isFetchingNextPage, fetch: () => void asked.fetchNextPage() } : undefined}
+                  more={request.hasNextPage ? { busy: request.isFetchingNextPage, fetch: () => void request.fetchNextPage() } : undefined}
                 />
               )
             }
-          </Answer>
+          </QueryBoundary>
         </>
       }
       record={
@@ -141,7 +141,7 @@ interface NumbersProps {
 }
 
 function Numbers({ organisationId, system, chosen }: NumbersProps) {
-  const say = useSay()
+  const localize = useLocalize()
   const all = useOperation(countCases, { params: { organisationId } }).data?.systems ?? []
   const systems = all.filter(({ code }) => system === undefined || code === system)
   const [first] = systems
@@ -150,9 +150,9 @@ function Numbers({ organisationId, system, chosen }: NumbersProps) {
     const { words, means } = caseMeasures[view]
     const href = `/cases?view=${view}${system === undefined ? '' : `&system=${system}`}`
     return (
-      <Link key={view} href={href} title={say(means)} aria-current={view === chosen ? 'page' : undefined}>
-        {system !== undefined && n === 0 && `${say(first.words)} · `}
-        {say(words)} <b>{systems.reduce((sum, { figures }) => sum + figures[view], 0)}</b>
+      <Link key={view} href={href} title={localize(means)} aria-current={view === chosen ? 'page' : undefined}>
+        {system !== undefined && n === 0 && `${localize(first.words)} · `}
+        {localize(words)} <b>{systems.reduce((sum, { figures }) => sum + figures[view], 0)}</b>
       </Link>
     )
   })
@@ -161,7 +161,7 @@ function Numbers({ organisationId, system, chosen }: NumbersProps) {
 /** @param waiting until when this office is to have done its part; else until when the whole is promised */
 function useColumns(waiting: boolean): Column<Row>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   return [
     { key: 'name', title: t('console.cases.name'), cell: ({ name }) => <b>{name || '—'}</b> },
@@ -170,12 +170,18 @@ function useColumns(waiting: boolean): Column<Row>[] {
       title: t('console.cases.what'),
       cell: (row) => <CaseInWords row={row} />,
     },
-    { key: 'state', title: t('console.cases.state'), cell: ({ stateWords }) => say(stateWords) },
+    { key: 'state', title: t('console.cases.state'), cell: ({ stateWords }) => localize(stateWords) },
     {
       key: 'due',
       title: t(waiting ? 'console.cases.due' : 'console.cases.promised'),
       cell: ({ due, time, late }) =>
-        due === null ? '—' : late ? <Mark tone="late">{showUntil(due, time, language)}</Mark> : showUntil(due, time, language),
+        due === null ? (
+          '—'
+        ) : late ? (
+          <StatusBadge tone="late">{showUntil(due, time, language)}</StatusBadge>
+        ) : (
+          showUntil(due, time, language)
+        ),
     },
     { key: 'number', title: t('console.cases.number'), cell: ({ number }) => numberInParts(number), spare: true },
   ]
@@ -191,7 +197,7 @@ interface Group {
 /** Steps that may be taken for many together, offered where several cases wait for the same. It says for whom before it is done. */
 function Together({ organisationId, rows }: { organisationId: string; rows: readonly Row[] }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const few = useFewNames(5)
   const tell = useUndo()
   const taking = useAction(takeSteps)
@@ -202,7 +208,7 @@ function Together({ organisationId, rows }: { organisationId: string; rows: read
   const many = [...groups.values()].flatMap((group): Group[] => {
     const [first] = group
     if (first === undefined || first.bulk === null || group.length < 2) return []
-    return [{ step: first.bulk.step, stepWords: say(first.bulk.words), what: say(first.words), rows: group }]
+    return [{ step: first.bulk.step, stepWords: localize(first.bulk.words), what: localize(first.words), rows: group }]
   })
   async function take({ step, stepWords, rows: chosen }: Group) {
     try {
@@ -211,7 +217,7 @@ function Together({ organisationId, rows }: { organisationId: string; rows: read
         body: { step, answers: {}, cases: chosen.map(({ id, entries }) => ({ caseId: id, seen: entries })) },
       })
       const names = new Map(chosen.map(({ id, name }) => [id, name]))
-      setRefused(items.flatMap(({ caseId, why }) => (why === null ? [] : [{ name: names.get(caseId) ?? '', why: say(why) }])))
+      setRefused(items.flatMap(({ caseId, why }) => (why === null ? [] : [{ name: names.get(caseId) ?? '', why: localize(why) }])))
       tell(t('console.cases.doneMany', { step: stepWords, count: items.filter(({ done }) => done).length }))
       setBatch(newId())
       ask(undefined)
@@ -237,7 +243,7 @@ function Together({ organisationId, rows }: { organisationId: string; rows: read
           <Button onClick={() => ask(undefined)}>{t('console.cancel')}</Button>
         </>
       )}
-      <Refusal problem={taking.problem} />
+      <FormError problem={taking.problem} />
       {refused.length > 0 && (
         <ul className="note" role="alert">
           {refused.map(({ name, why }) => (

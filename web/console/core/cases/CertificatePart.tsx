@@ -10,7 +10,7 @@ import { newId } from '../../../shared/device.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useFile } from '../../../shared/download.ts'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
 import { useFirst } from '../../ui/field/first.ts'
 import { Facts } from '../../ui/list/Facts.tsx'
 
@@ -21,14 +21,14 @@ export function CertificatePart({ organisationId, whole }: { organisationId: str
   const t = useT()
   const language = useLanguage()
   const params = { organisationId, caseId: whole.id }
-  const asked = useOperation(getCertificate, { params }, { staleTime: 0 })
+  const request = useOperation(getCertificate, { params }, { staleTime: 0 })
   const [act, setAct] = useState<Act>()
   const paper = useFile(
     (entryId: string) => callForFile(getCasePaper, { params: { ...params, entryId } }),
     (file) => window.open(URL.createObjectURL(file), '_blank'),
   )
-  const certificate = asked.data?.certificate
-  if (certificate === undefined || certificate === null) return <Refusal problem={asked.error} />
+  const certificate = request.data?.certificate
+  if (certificate === undefined || certificate === null) return <FormError problem={request.error} />
   const { entryId, title, state, may } = certificate
   return (
     <section className="stack" aria-label={t('certificates.name')}>
@@ -54,7 +54,7 @@ export function CertificatePart({ organisationId, whole }: { organisationId: str
       ) : (
         <Why act={act} params={params} onClose={() => setAct(undefined)} />
       )}
-      <Refusal problem={paper.problem} />
+      <FormError problem={paper.problem} />
     </section>
   )
 }
@@ -82,7 +82,7 @@ function Why({ act, params, onClose }: { act: Act; params: { organisationId: str
       <Field label={t(words[act].why)} wide>
         <Input value={reason} ref={first} required maxLength={200} onChange={(event) => setReason(event.target.value)} />
       </Field>
-      <Refusal problem={acting.problem} />
+      <FormError problem={acting.problem} />
       <div className="buttons">
         <Button type="primary" danger={act === 'takeBack'} htmlType="submit" loading={acting.busy}>
           {t(words[act].sure)}

@@ -4,11 +4,11 @@ import { useState } from 'react'
 import { Redirect } from 'wouter'
 import { listProcedures } from '#contract/core/procedures'
 import { useBegins } from '../../../shared/core/cases/useBegins.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useAddress } from '../../ui/address.ts'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { Beginning } from './Beginning.tsx'
 
 interface CounterProps {
@@ -18,9 +18,9 @@ interface CounterProps {
 
 export function Counter({ organisationId, onOpened }: CounterProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const begins = useBegins()
-  const isParty = useMay()('read:organisation')
+  const isParty = usePermission()('read:organisation')
   const all = useOperation(listProcedures, {})
   // Ctrl-K leads straight to one of them.
   const given = useAddress().get('new')
@@ -28,20 +28,20 @@ export function Counter({ organisationId, onOpened }: CounterProps) {
   if (!isParty) return <Redirect to={code === undefined ? '/counter' : `/counter?item=${code}`} replace />
   if (code !== undefined) return <Beginning organisationId={organisationId} procedure={code} onOpened={onOpened} />
   return (
-    <Answer asked={all}>
+    <QueryBoundary asked={all}>
       {({ items }) => (
         <ul className="to-do card lined">
           {items.filter(begins).map((one) => (
             <li key={one.code}>
               <div>
-                <b>{say(one.words)}</b>
-                <p>{say(one.about)}</p>
+                <b>{localize(one.words)}</b>
+                <p>{localize(one.about)}</p>
               </div>
               <Button onClick={() => setCode(one.code)}>{t('console.cases.begin')}</Button>
             </li>
           ))}
         </ul>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }

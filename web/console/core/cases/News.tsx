@@ -8,10 +8,10 @@ import { Attachments } from '../../../shared/core/cases/Attachments.tsx'
 import { answersInWords, formOf } from '../../../shared/core/cases/said.ts'
 import { callForFile } from '../../../shared/client.ts'
 import { showDay } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
-import { useOperation, usePages } from '../../../shared/query.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { pathOf, workPages } from '../../ui/areas.ts'
 import { Facts } from '../../ui/list/Facts.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -22,12 +22,12 @@ type Row = ReturnsOf<typeof listShown>['items'][number]
 export function News() {
   const t = useT()
   const { post } = useSession()
-  const asked = usePages(listShown, { query: { limit: 50, ...(post === null ? {} : { county: post.county }) } })
+  const request = usePagedOperation(listShown, { query: { limit: 50, ...(post === null ? {} : { county: post.county }) } })
   const columns = useColumns()
   return (
     <ListPage
       label={t('console.page.news')}
-      asked={asked}
+      asked={request}
       empty={t('console.cases.noNews')}
       columns={columns}
       idOf={({ id }) => id}
@@ -38,30 +38,30 @@ export function News() {
 
 function useColumns(): Column<Row>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   return [
     { key: 'name', title: t('console.cases.about'), cell: ({ name }) => <b>{name}</b> },
-    { key: 'what', title: t('console.cases.what'), cell: ({ words }) => say(words) },
+    { key: 'what', title: t('console.cases.what'), cell: ({ words }) => localize(words) },
     { key: 'from', title: t('console.registers.whose'), cell: ({ organisationName }) => organisationName },
     { key: 'on', title: t('console.cases.since'), cell: ({ on }) => showDay(on, language) },
   ]
 }
 
 function Reading({ id }: { id: string }) {
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const t = useT()
   const [, go] = useLocation()
-  const asked = useOperation(getShown, { params: { caseId: id } })
-  const { procedure: code = '', version = 1 } = asked.data ?? {}
+  const request = useOperation(getShown, { params: { caseId: id } })
+  const { procedure: code = '', version = 1 } = request.data ?? {}
   const guide = useOperation(
     getProcedure,
     { params: { code }, query: { version } },
-    { enabled: code !== '' && asked.data?.text === undefined },
+    { enabled: code !== '' && request.data?.text === undefined },
   ).data
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {({ name, organisationName, on, until, state, forms, leads, text }) => (
         <div className="stack">
           <h3>{name}</h3>
@@ -69,7 +69,7 @@ function Reading({ id }: { id: string }) {
             {[
               organisationName,
               showDay(on, language),
-              say(state),
+              localize(state),
               until === null ? '' : t('console.cases.until', { day: showDay(until, language) }),
             ]
               .filter(Boolean)
@@ -78,7 +78,7 @@ function Reading({ id }: { id: string }) {
           {text !== undefined && <p className="prose">{text}</p>}
           {Object.entries(forms).map(([form, answers]) => (
             <div key={form}>
-              <Facts facts={guide === undefined ? [] : answersInWords(formOf(guide, form), answers, say)} />
+              <Facts facts={guide === undefined ? [] : answersInWords(formOf(guide, form), answers, localize)} />
               <Attachments answers={answers} fetch={(fileId) => callForFile(getShownFile, { params: { caseId: id, fileId } })} />
             </div>
           ))}
@@ -87,12 +87,12 @@ function Reading({ id }: { id: string }) {
               .filter(({ begins, own }) => begins || own)
               .map(({ procedure, words, area }) => (
                 <Button key={procedure} onClick={() => go(`${pathOf(workPages[area], '')}?kind=${procedure}&new=yes&about=${id}`)}>
-                  {say(words)}
+                  {localize(words)}
                 </Button>
               ))}
           </div>
         </div>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }

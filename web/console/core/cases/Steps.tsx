@@ -8,9 +8,9 @@ import { type CaseShown, formOf, type Guide, saidBefore } from '../../../shared/
 import type { Problem } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { ElectionStep, isElectionStep } from '../../../shared/membership/elections/late.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { PlaceLink } from '../../ui/PlaceLink.tsx'
 import { useUndo } from '../../ui/undo.tsx'
 import { CaseForm } from './CaseForm.tsx'
@@ -28,7 +28,7 @@ export function Steps({
   known?: Answers
 }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const tell = useUndo()
   const queries = useQueryClient()
   const taking = useAction(takeStep)
@@ -49,7 +49,7 @@ export function Steps({
     clear()
     choose(undefined)
     setEntryId(newId())
-    tell(t('console.cases.done', { step: say(step.words) }))
+    tell(t('console.cases.done', { step: localize(step.words) }))
   }
   // The step for which a case waits stands first; one that somebody else has taken meanwhile is closed.
   const steps = whole.steps.toSorted((a, b) => Number(a.quiet) - Number(b.quiet))
@@ -78,7 +78,7 @@ export function Steps({
         organisationId={whole.organisationId ?? undefined}
         before={chosen.again ? saidBefore(guide, whole.entries, chosen.form) : known}
         name={`${whole.id}.${chosen.step}.${times}`}
-        act={say(chosen.words)}
+        act={localize(chosen.words)}
         busy={taking.busy}
         problem={taking.problem}
         onSend={(answers, clear) => void take(chosen, answers, seen ?? whole.entries.length, clear)}
@@ -101,10 +101,10 @@ export function Steps({
             choose(step)
           }}
         >
-          {say(step.words)}
+          {localize(step.words)}
         </Button>
       ))}
-      <Refusal problem={taking.problem} />
+      <FormError problem={taking.problem} />
     </div>
   )
 }

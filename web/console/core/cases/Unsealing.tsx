@@ -5,7 +5,7 @@ import { unsealReporter } from '#contract/public-services/dispatch'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
 
 export function Unsealing(params: { organisationId: string; caseId: string }) {
   const t = useT()
@@ -29,7 +29,7 @@ export function Unsealing(params: { organisationId: string; caseId: string }) {
         <Field label={t('console.unseal.why')} hint={t('console.unseal.how')} wide>
           <Input required maxLength={200} value={purpose} onChange={({ target }) => change({ purpose: target.value })} />
         </Field>
-        <Refusal problem={unsealing.problem} />
+        <FormError problem={unsealing.problem} />
         {who === undefined ? (
           <Button htmlType="submit" loading={unsealing.busy}>
             {t('console.unseal.act')}

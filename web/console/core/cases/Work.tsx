@@ -7,13 +7,13 @@ import type { ReturnsOf } from '#contract/operation'
 import { beginWords } from '../../../shared/core/cases/membership.ts'
 import type { Guide } from '../../../shared/core/cases/said.ts'
 import { useBegins } from '../../../shared/core/cases/useBegins.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
-import { useOperation, usePages } from '../../../shared/query.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { isWorkOf, kindPages } from '../../ui/areas.ts'
 import { Links } from '../../ui/Links.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import type { Column } from '../../ui/list/Rows.tsx'
@@ -31,13 +31,13 @@ type Above = ComponentType<{ organisationId: string; caseId: string }> | undefin
 /** @param only the kinds that have this page to themselves */
 export function Work({ area, only, Above }: { area?: WorkArea; only?: string | readonly string[]; Above?: Above }) {
   const { post } = useSession()
-  const asked = useOperation(listProcedures, {})
-  const isParty = useMay()('read:organisation')
+  const request = useOperation(listProcedures, {})
+  const isParty = usePermission()('read:organisation')
   const organisationId = post?.organisationId ?? ''
   const waiting = useOperation(listCases, { params: { organisationId }, query: { view: 'waiting', limit: 50 } }, { enabled: post !== null })
   if (waiting.isLoading) return null
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {({ items }) => {
         const kinds = items.filter(
           (kind) => [only].flat().includes(kind.code) || (kind.area === area && !(kind.code in kindPages) && isWorkOf(isParty, kind)),
@@ -50,7 +50,7 @@ export function Work({ area, only, Above }: { area?: WorkArea; only?: string | r
           <Kinds key={area ?? String(only)} organisationId={organisationId} kinds={kinds} opensOn={first?.code ?? ''} Above={Above} />
         )
       }}
-    </Answer>
+    </QueryBoundary>
   )
 }
 
@@ -65,7 +65,7 @@ interface KindsProps {
 function Kinds({ organisationId, kinds, opensOn, Above }: KindsProps) {
   const [usual] = useState(opensOn)
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const mayBegin = useBegins()
   const search = new URLSearchParams(useSearch())
   // `say.what=…` fills in the question `what` of a new one.
@@ -76,7 +76,7 @@ function Kinds({ organisationId, kinds, opensOn, Above }: KindsProps) {
       type: 'one of',
       label: t('console.cases.what'),
       options: kinds.filter(({ group }) => group?.zh === kind?.group?.zh).map(({ code }) => code),
-      nameOf: (code) => say(kinds.find((each) => each.code === code)?.words ?? { zh: '', en: '' }),
+      nameOf: (code) => localize(kinds.find((each) => each.code === code)?.words ?? { zh: '', en: '' }),
       usual,
       spread: true,
       clears: ['case', 'new', 'about', ...said.map(([name]) => name)],
@@ -91,27 +91,27 @@ function Kinds({ organisationId, kinds, opensOn, Above }: KindsProps) {
   })
   const { kind: code, view } = filters.chosen
   const guide = useOperation(getProcedure, { params: { code }, query: {} }, { enabled: code !== '' }).data
-  const asked = usePages(
+  const request = usePagedOperation(
     listCases,
     { params: { organisationId }, query: { view: view === 'waiting' ? 'waiting' : 'all', procedure: code, limit: 50 } },
     { enabled: code !== '' },
   )
-  const columns = useColumns(guide, asked.data?.items.some(({ name }) => name !== '') === true)
+  const columns = useColumns(guide, request.data?.items.some(({ name }) => name !== '') === true)
   if (kind === undefined) return null
   const begins = kind.begins === null ? kind.of === 'chosen' : mayBegin(kind)
   return (
     <ListPage
       above={<Groups kinds={kinds} open={kind} />}
-      label={say(kind.words)}
+      label={localize(kind.words)}
       filters={filters}
-      asked={asked}
+      asked={request}
       empty={t('console.cases.noneYet')}
       columns={columns}
       idOf={({ id }) => id}
       adds={begins && { words: t(beginWords(kind.code) ?? 'console.cases.add') }}
       beside={{
         case: (caseId) => ({
-          title: say(kind.words),
+          title: localize(kind.words),
           body: (
             <>
               {Above && <Above organisationId={organisationId} caseId={caseId} />}
@@ -120,7 +120,7 @@ function Kinds({ organisationId, kinds, opensOn, Above }: KindsProps) {
           ),
         }),
         new: () => ({
-          title: say(kind.words),
+          title: localize(kind.words),
           body: (
             <Beginning
               organisationId={organisationId}
@@ -135,7 +135,7 @@ function Kinds({ organisationId, kinds, opensOn, Above }: KindsProps) {
         }),
       }}
     >
-      <p className="toolbar quiet">{say(kind.about)}</p>
+      <p className="toolbar quiet">{localize(kind.about)}</p>
     </ListPage>
   )
 }
@@ -143,13 +143,13 @@ function Kinds({ organisationId, kinds, opensOn, Above }: KindsProps) {
 /** Many kinds stand in groups, one in sight at a time. */
 function Groups({ kinds, open }: { kinds: Kind[]; open: Kind }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const [path] = useLocation()
   const firsts = kinds.filter((kind) => kind === kinds.find(({ group }) => group?.zh === kind.group?.zh))
   const links = firsts.map(({ code, group }) => ({
     key: code,
     href: `${path}?kind=${code}`,
-    name: group === undefined ? t('console.cases.everyday') : say(group),
+    name: group === undefined ? t('console.cases.everyday') : localize(group),
     current: group?.zh === open.group?.zh,
   }))
   return links.length < 2 ? null : <Links className="tabs" label={t('console.cases.what')} links={links} />

@@ -5,22 +5,22 @@ import * as exchange from '#contract/core/exchange'
 import type { ReturnsOf } from '#contract/operation'
 import { call, callForFile } from '../../../shared/client.ts'
 import { showMoment } from '../../../shared/dates.ts'
-import { addWords, useLanguage, useT } from '../../../shared/i18n.ts'
+import { addTranslations, useLanguage, useT } from '../../../shared/i18n.ts'
 import en from '../../../shared/core/exchange/i18n/exchange.en.json'
 import zh from '../../../shared/core/exchange/i18n/exchange.zh.json'
-import { useAction, useOperation, useWork } from '../../../shared/query.ts'
+import { useAction, useOperation, useAsyncAction } from '../../../shared/query.ts'
 import { keepFile } from '../../../shared/download.ts'
 import { newId } from '../../../shared/device.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { Beside } from '../../ui/list/SplitView.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { SplitView } from '../../ui/list/SplitView.tsx'
 import { Facts } from '../../ui/list/Facts.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { Choose, Typed } from './parts.tsx'
 import { Summary } from './Summary.tsx'
 import './exchange.css'
 
-addWords({ exchange: zh }, { exchange: en })
+addTranslations({ exchange: zh }, { exchange: en })
 
 interface Shown {
   now: ReturnsOf<typeof exchange.getExchange>
@@ -41,14 +41,14 @@ const quietly = (work: Promise<unknown>) => void work.catch(() => {})
 
 export function ExchangePage() {
   const t = useT()
-  const asked = useOperation(exchange.getExchange, {}, { refetchInterval: 5000 })
+  const request = useOperation(exchange.getExchange, {}, { refetchInterval: 5000 })
   const [openId, open] = useState<string | null>()
   const close = () => open(null)
-  const next = asked.data && toApprove(asked.data)
+  const next = request.data && toApprove(request.data)
   // Whoever comes to approve finds the earliest package open, and after it the next.
-  const one = openId === undefined ? next : asked.data?.packages.find(({ id }) => id === openId)
+  const one = openId === undefined ? next : request.data?.packages.find(({ id }) => id === openId)
   const list = (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(now) => (
         <div className="stack cards reading">
           {now.pairedWith !== null && <Leaving now={now} onOpen={open} />}
@@ -56,19 +56,19 @@ export function ExchangePage() {
           <Pairing now={now} />
         </div>
       )}
-    </Answer>
+    </QueryBoundary>
   )
   const body = one && <Summary one={one} isNext={one === next} onDone={() => open(undefined)} />
   const record = one && { key: one.id, title: t('exchange.package', one), wide: true, body }
-  return <Beside list={list} record={record ?? null} onClose={close} />
+  return <SplitView list={list} record={record ?? null} onClose={close} />
 }
 
 function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
   const t = useT()
-  const make = useWork(async () => {
+  const make = useAsyncAction(async () => {
     while ((await call(exchange.makePackage, { params: { packageId: newId() }, body: {} })).more);
   })
-  const file = useWork(async (packageId: string) => keepFile(await callForFile(exchange.getPackageFile, { params: { packageId } })))
+  const file = useAsyncAction(async (packageId: string) => keepFile(await callForFile(exchange.getPackageFile, { params: { packageId } })))
   const code = useAction(exchange.typeCode)
   const putBack = useAction(exchange.putBack)
   const next = toApprove(now)
@@ -87,7 +87,7 @@ function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
       {now.packages.map((one) => (
         <div className="exchange-row" key={one.id}>
           <b>{t('exchange.package', one)}</b>
-          <Mark tone={tones[one.state]}>{t(exchange.packageStates.words[one.state])}</Mark>
+          <StatusBadge tone={tones[one.state]}>{t(exchange.packageStates.words[one.state])}</StatusBadge>
           <span className="quiet">
             {t('exchange.made', one)}
             {one.approvedBy !== null && ` · ${t('exchange.approvedBy', one)}`}
@@ -104,7 +104,7 @@ function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
       ))}
       {now.keptBack.map(({ stream, key, words, line, by }) => (
         <div className="inset" key={stream + key}>
-          <Mark tone="late">{t('exchange.keptBy', { by })}</Mark>
+          <StatusBadge tone="late">{t('exchange.keptBy', { by })}</StatusBadge>
           <p>
             <b>{t(words)}</b> {line ?? t('exchange.gone', { key })}
           </p>
@@ -112,11 +112,11 @@ function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
           <Button onClick={() => quietly(putBack.run({ body: { stream, key } }))}>{t('exchange.putBack')}</Button>
         </div>
       ))}
-      {now.refusedThere > 0 && <Mark tone="bad">{t('exchange.refusedThere', { count: now.refusedThere })}</Mark>}
+      {now.refusedThere > 0 && <StatusBadge tone="bad">{t('exchange.refusedThere', { count: now.refusedThere })}</StatusBadge>}
       {now.packages.some(({ state }) => state === 'LEFT') && (
         <Typed label={t('exchange.typed')} onTyped={(text) => code.run({ body: { code: text } })} />
       )}
-      <Refusal problem={make.problem ?? file.problem ?? code.problem ?? putBack.problem} />
+      <FormError problem={make.problem ?? file.problem ?? code.problem ?? putBack.problem} />
     </section>
   )
 }
@@ -126,14 +126,14 @@ function Arriving({ now }: Shown) {
   const language = useLanguage()
   // The journal knows no names of files.
   const [unread, setUnread] = useState<string[]>([])
-  const bring = useWork(async (files: File[]) => {
+  const bring = useAsyncAction(async (files: File[]) => {
     setUnread([])
     for (const body of files) {
       const { findings } = await call(exchange.importFile, { body })
       if (findings.every(({ code }) => toneOf(code) === 'bad')) setUnread((names) => [...names, body.name])
     }
   })
-  const receipt = useWork(async () => keepFile(await callForFile(exchange.getReceiptFile, {})))
+  const receipt = useAsyncAction(async () => keepFile(await callForFile(exchange.getReceiptFile, {})))
   const retry = useAction(exchange.retryRefused)
   return (
     <section>
@@ -141,9 +141,9 @@ function Arriving({ now }: Shown) {
       <div className="exchange-row">
         <Choose label={t('exchange.import')} busy={bring.busy} onChosen={bring.run} />
         <Button onClick={() => quietly(receipt.run(undefined))}>{t('exchange.receipt')}</Button>
-        {now.missing.length > 0 && <Mark tone="late">{t('exchange.missing', { numbers: now.missing.join(', ') })}</Mark>}
+        {now.missing.length > 0 && <StatusBadge tone="late">{t('exchange.missing', { numbers: now.missing.join(', ') })}</StatusBadge>}
       </div>
-      <Refusal problem={bring.problem ?? receipt.problem ?? retry.problem} />
+      <FormError problem={bring.problem ?? receipt.problem ?? retry.problem} />
       {unread.length > 0 && <p role="alert">{t('exchange.unread', { names: unread.join(', ') })}</p>}
       {now.code && (
         <p>
@@ -153,7 +153,7 @@ function Arriving({ now }: Shown) {
       {now.entering > 0 && <p className="quiet">{t('exchange.entering', { count: now.entering })}</p>}
       {now.refusedHere > 0 && (
         <div className="inset">
-          <Mark tone="bad">{t('exchange.refusedHere', { count: now.refusedHere })}</Mark>
+          <StatusBadge tone="bad">{t('exchange.refusedHere', { count: now.refusedHere })}</StatusBadge>
           {now.refused.map(({ words, key, line, why }) => (
             <p key={words.en + key}>
               <b>{t(words)}</b> {line || key} · {t(why)}
@@ -166,7 +166,7 @@ function Arriving({ now }: Shown) {
         {now.journal.map(({ id, at, code, sentence }) => (
           <p key={id}>
             <span className="quiet">{showMoment(at, language)}</span>
-            <Mark tone={toneOf(code)}>{t(exchange.findings.words[code])}</Mark>
+            <StatusBadge tone={toneOf(code)}>{t(exchange.findings.words[code])}</StatusBadge>
             <span>{t(sentence)}</span>
           </p>
         ))}
@@ -177,7 +177,9 @@ function Arriving({ now }: Shown) {
 
 function Pairing({ now }: Shown) {
   const t = useT()
-  const offer = useWork(async ([file]: File[]) => file && call(exchange.offerCard, { body: { card: await file.slice(0, 20_000).text() } }))
+  const offer = useAsyncAction(
+    async ([file]: File[]) => file && call(exchange.offerCard, { body: { card: await file.slice(0, 20_000).text() } }),
+  )
   const confirm = useAction(exchange.confirmCard)
   return (
     <section>
@@ -196,7 +198,7 @@ function Pairing({ now }: Shown) {
       {now.offered?.isMine === false && (
         <Typed label={t('exchange.fingerprint')} onTyped={(fingerprint) => confirm.run({ body: { fingerprint } })} />
       )}
-      <Refusal problem={offer.problem ?? confirm.problem} />
+      <FormError problem={offer.problem ?? confirm.problem} />
     </section>
   )
 }

@@ -6,8 +6,8 @@ import type { ReturnsOf } from '#contract/operation'
 import { useT } from '../../../shared/i18n.ts'
 import zh from '../../../shared/core/exchange/i18n/exchange.zh.json'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 
 /** Every field as it leaves. One that has no words yet stands under its name in the list of released things. */
 function Fields({ whole }: { whole: string }) {
@@ -36,14 +36,14 @@ interface SummaryProps {
 export function Summary({ one, isNext, onDone }: SummaryProps) {
   const t = useT()
   const params = { packageId: one.id }
-  const asked = useOperation(getSummary, { params })
+  const request = useOperation(getSummary, { params })
   const approve = useAction(approvePackage)
   const unpack = useAction(unpackPackage)
   const [keptBack, keepBack] = useState<{ stream: string; key: string }[]>([])
   const isOpen = one.state === 'MADE'
   const finish = (work: Promise<unknown>) => void work.then(onDone, () => {})
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {({ digest, parts }) => (
         <div className="stack">
           {parts.map(({ words, count, items }) => (
@@ -89,9 +89,9 @@ export function Summary({ one, isNext, onDone }: SummaryProps) {
               </Button>
             </div>
           )}
-          <Refusal problem={approve.problem ?? unpack.problem} />
+          <FormError problem={approve.problem ?? unpack.problem} />
         </div>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }

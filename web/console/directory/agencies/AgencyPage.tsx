@@ -3,9 +3,9 @@ import { getAgency, matters } from '#contract/directory/agencies'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useAddress } from '../../ui/address.ts'
-import { Beside } from '../../ui/list/SplitView.tsx'
+import { SplitView } from '../../ui/list/SplitView.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 import { type Agency, AgencyRecord } from './AgencyRecord.tsx'
 
@@ -14,14 +14,14 @@ export function AgencyPage() {
   const address = useAddress()
   const { post } = useSession()
   const columns = useColumns()
-  const asked = useOperation(getAgency, { params: { agencyId: post?.organisationId ?? '' } }, { enabled: post !== null })
+  const request = useOperation(getAgency, { params: { agencyId: post?.organisationId ?? '' } }, { enabled: post !== null })
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(agency) => {
         const all: Agency[] = [agency, ...agency.departments, ...agency.stations]
         const open = all.find(({ id }) => id === address.get('agency'))
         return (
-          <Beside
+          <SplitView
             list={
               <>
                 <div className="toolbar">
@@ -46,7 +46,7 @@ export function AgencyPage() {
           />
         )
       }}
-    </Answer>
+    </QueryBoundary>
   )
 }
 

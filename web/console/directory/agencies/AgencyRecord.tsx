@@ -4,7 +4,7 @@ import { listRegisters } from '#contract/directory/registers'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Choice } from '../../ui/field/Choice.tsx'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
 import { EntryRecord } from '../registers/EntryRecord.tsx'
 import { Closing } from './Closing.tsx'
 
@@ -44,7 +44,7 @@ export function AgencyRecord({ agency, government, all }: AgencyRecordProps) {
               }}
             />
           </Field>
-          <Refusal problem={charging.problem} />
+          <FormError problem={charging.problem} />
         </section>
       )}
       {agency.id !== government.id && <Closing agency={agency} others={all.filter(({ id }) => id !== agency.id)} />}

@@ -5,7 +5,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { Ask } from '../../ui/field/Ask.tsx'
 import { Choice } from '../../ui/field/Choice.tsx'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
 
 interface Named {
   id: string
@@ -20,7 +20,7 @@ export function Closing({ agency: { id, name }, others }: { agency: Named; other
   const [successorId, setSuccessorId] = useState('')
   const [source, setSource] = useState('')
   const [isTried, setTried] = useState(false)
-  if (closing.problem?.code === 'AGREEMENT_NEEDED') return <Refusal problem={closing.problem} />
+  if (closing.problem?.code === 'AGREEMENT_NEEDED') return <FormError problem={closing.problem} />
   if (!isAsking)
     return (
       <div className="buttons">
@@ -57,7 +57,7 @@ export function Closing({ agency: { id, name }, others }: { agency: Named; other
       <Field label={t('console.agencies.source')} wrong={isTried && source.trim() === '' ? t('console.agencies.noSource') : undefined}>
         <Input value={source} maxLength={120} onChange={(event) => setSource(event.target.value)} />
       </Field>
-      <Refusal problem={closing.problem} />
+      <FormError problem={closing.problem} />
     </Ask>
   )
 }

@@ -3,11 +3,11 @@ import { Alert, Button, Input } from 'antd'
 import { useState } from 'react'
 import { putHolidaySchedule } from '#contract/directory/holidays'
 import { type HolidaySchedule, holidayScheduleProblems, parseHolidayNotice } from '#rules'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { refreshInstallation } from '../../../shared/installation.ts'
 import { useAction } from '../../../shared/query.ts'
 import { DayField } from '../../ui/field/DayField.tsx'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
 import { YearCalendar } from './YearCalendar.tsx'
 
 interface ScheduleFormProps {
@@ -21,7 +21,7 @@ interface ScheduleFormProps {
 /** In the draft an empty string is a value that has not been typed yet. */
 export function ScheduleForm({ organisationId, initial, version, onClose }: ScheduleFormProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const saving = useAction(putHolidaySchedule)
   const [draft, setDraft] = useState(initial)
   const [versionAtStart] = useState(version)
@@ -31,7 +31,7 @@ export function ScheduleForm({ organisationId, initial, version, onClose }: Sche
   const isComplete = [source, ...holidays.flatMap(({ name, from, until }) => [name, from, until]), ...workdays].every(
     (value) => value.trim() !== '',
   )
-  const problems = isComplete ? holidayScheduleProblems(draft).map(({ sentence }) => say(sentence)) : [t('holidays.incomplete')]
+  const problems = isComplete ? holidayScheduleProblems(draft).map(({ sentence }) => localize(sentence)) : [t('holidays.incomplete')]
 
   async function save() {
     setSubmitted(true)
@@ -62,7 +62,7 @@ export function ScheduleForm({ organisationId, initial, version, onClose }: Sche
           [...new Set(problems)].map((text) => (
             <Alert key={text} type="error" showIcon style={{ background: 'var(--surface)' }} title={text} />
           ))}
-        <Refusal problem={saving.problem} />
+        <FormError problem={saving.problem} />
         <div className="buttons">
           <Button type="primary" htmlType="submit" loading={saving.busy}>
             {t('holidays.save')}

@@ -4,7 +4,7 @@ import { type baseKinds, getMap, putBase, removeBase } from '#contract/directory
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { FileText } from './FileText.tsx'
 
@@ -31,7 +31,7 @@ export function BaseForm({ agency: { id: agencyId, areaCode }, kind, onDone }: B
               {t('console.map.remove')}
             </Button>
           )}
-          <Refusal problem={removing.problem} />
+          <FormError problem={removing.problem} />
         </div>
       )}
       <Form

@@ -2,26 +2,26 @@
 import { getAgency } from '#contract/directory/agencies'
 import { getOrganisation } from '#contract/directory/organisations'
 import { boundariesIn } from '#procedures'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { GroundField, type GroundProps } from '../../../shared/directory/maps/GroundField.tsx'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { FileText } from './FileText.tsx'
 import './map.css'
 
 /** @param organisationId empty for that of the post */
 export function GroundControl({ organisationId, ...field }: GroundProps & { organisationId: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { post } = useSession()
   const id = organisationId || (post?.organisationId ?? '')
-  const isParty = useMay()('read:organisation')
+  const isParty = usePermission()('read:organisation')
   const organisation = useOperation(getOrganisation, { params: { organisationId: id } }, { enabled: isParty }).data
   const agency = useOperation(getAgency, { params: { agencyId: id } }, { enabled: !isParty }).data
   function load(text: string) {
     const boundaries = boundariesIn(text)
-    if ('zh' in boundaries) return say(boundaries)
+    if ('zh' in boundaries) return localize(boundaries)
     const rings = boundaries.flatMap((boundary) => boundary.rings)
     return rings.length > 1 ? t('console.map.several') : field.onChange(rings[0])
   }

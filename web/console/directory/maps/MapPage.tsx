@@ -11,26 +11,26 @@ import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import type { Agency } from '../agencies/AgencyRecord.tsx'
 import { newIdFor } from '../../ui/field/draft.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { useMay } from '../../ui/permissions.ts'
-import { Beside } from '../../ui/list/SplitView.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { usePermission } from '../../ui/permissions.ts'
+import { SplitView } from '../../ui/list/SplitView.tsx'
 import { EntryForm } from '../registers/EntryRecord.tsx'
 import { BaseForm } from './BaseForm.tsx'
 import './map.css'
 
 export function MapPage() {
   const { post } = useSession()
-  const asked = useOperation(getAgency, { params: { agencyId: post?.organisationId ?? '' } }, { enabled: post !== null })
-  return <Answer asked={asked}>{(agency) => <OfAgency agency={agency} />}</Answer>
+  const request = useOperation(getAgency, { params: { agencyId: post?.organisationId ?? '' } }, { enabled: post !== null })
+  return <QueryBoundary asked={request}>{(agency) => <OfAgency agency={agency} />}</QueryBoundary>
 }
 
 function OfAgency({ agency }: { agency: Agency }) {
   const t = useT()
   const top = { code: agency.areaCode, name: agency.areaName }
   const [area, setArea] = useState(top)
-  const [record, setRecord] = useState<Parameters<typeof Beside>[0]['record']>(null)
+  const [record, setRecord] = useState<Parameters<typeof SplitView>[0]['record']>(null)
   const close = () => setRecord(null)
-  const loads = useMay()('change:agency') && agency.kind === 'GOVERNMENT'
+  const loads = usePermission()('change:agency') && agency.kind === 'GOVERNMENT'
   const station = useOperation(listAnswering, { query: { area: area.code } }).data?.items.find(({ kind }) => kind === 'STATION')
   const grids = useOperation(listRegisters, {}).data?.items.find(({ code }) => code === 'grids')
   function addGrid() {
@@ -61,5 +61,5 @@ function OfAgency({ agency }: { agency: Agency }) {
       <MapView label={area.name} area={area.code} />
     </div>
   )
-  return <Beside list={list} record={record} onClose={close} />
+  return <SplitView list={list} record={record} onClose={close} />
 }

@@ -4,7 +4,7 @@ import { type FormEvent, useState } from 'react'
 import { findMember } from '#contract/directory/members'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
 import { useFirst } from '../../ui/field/first.ts'
 import type { Row } from './columns.tsx'
 
@@ -54,7 +54,7 @@ function Ask({ onFound }: { onFound: (member: Row) => void }) {
       <Field label={t('console.members.exactLabel')} hint={t('console.members.exactHint')} wrong={wrong}>
         <Input ref={first} autoComplete="off" maxLength={18} value={number} onChange={(event) => setNumber(event.target.value.trim())} />
       </Field>
-      {wrong === undefined && <Refusal problem={finding.problem} />}
+      {wrong === undefined && <FormError problem={finding.problem} />}
       {found !== null && (
         <ul role="status">
           {found.length === 0 && <li>{t('console.members.exactNone')}</li>}

@@ -4,10 +4,10 @@ import { type FormEvent, useState } from 'react'
 import { type Branch, type Group, useGroupForm, useGroups, useGroupWords } from '../../../shared/directory/members/groups.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { Ask } from '../../ui/field/Ask.tsx'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { Asked } from '../../ui/field/Form.tsx'
 import { SomeOf } from '../../ui/field/SomeOf.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 
 export function GroupsPane({ branchId }: { branchId: string }) {
   const t = useT()
@@ -16,7 +16,7 @@ export function GroupsPane({ branchId }: { branchId: string }) {
   const [open, setOpen] = useState<Group | null>()
   const close = () => setOpen(undefined)
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={asked}>
       {(branch) =>
         open === undefined ? (
           <>
@@ -32,7 +32,7 @@ export function GroupsPane({ branchId }: { branchId: string }) {
           <Form branchId={branchId} branch={branch} group={open ?? undefined} onClose={close} />
         )
       }
-    </Answer>
+    </QueryBoundary>
   )
 }
 
@@ -74,7 +74,7 @@ function Form({ branchId, branch, group, onClose }: FormProps) {
       <Asked value={value} change={change} wrong={wrong} asks={form.about} />
       <SomeOf label={t('shared.groups.members')} chosen={form.memberIds} options={form.people} onChange={form.setMemberIds} />
       <Asked value={value} change={change} wrong={wrong} asks={form.led} />
-      <Refusal problem={problem} except={['body.name', 'body.leaderId']} />
+      <FormError problem={problem} except={['body.name', 'body.leaderId']} />
       {ending ? (
         <Ask
           label={t('shared.groups.end')}

@@ -6,12 +6,12 @@ import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Beginning } from '../../core/cases/Beginning.tsx'
 import { CaseRecord } from '../../core/cases/CaseRecord.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import type { Member } from './member.ts'
 
 export function History({ member: { id, name, organisationId, stage, changes } }: { member: Member }) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   const { me } = useSession()
   const [writing, setWriting] = useState<'standing' | 'transfer'>()
   const [caseId, setCaseId] = useState<string>()

@@ -22,7 +22,7 @@ interface MemberFormProps {
 
 export function MemberForm({ branchId, memberId, saved, latest, onDone }: MemberFormProps) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const draft = useDraft<Input>(`member.${memberId}`, saved, ['identityNumber', 'phone'])
   const saving = useAction(putMember)
   const params = { organisationId: branchId, memberId }
@@ -39,7 +39,7 @@ export function MemberForm({ branchId, memberId, saved, latest, onDone }: Member
         return filled(await call(getMember, { params }), { identityNumber, phone })
       }}
       onDone={(_saved, { name }) => {
-        say(t('console.member.saved', { name }))
+        toast(t('console.member.saved', { name }))
         onDone()
       }}
       act={t(latest === null ? 'console.members.register' : 'console.save')}

@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { getMember } from '#contract/directory/members'
 import { useOperation } from '../../../shared/query.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { MemberForm } from './MemberForm.tsx'
 import { MemberRecord } from './MemberRecord.tsx'
 import { blank, filled, type Input } from './input.ts'
@@ -22,10 +22,10 @@ export function MemberPane({ branchId, memberId, newId, onDone }: MemberPaneProp
 }
 
 function Known({ branchId, memberId }: { branchId: string; memberId: string }) {
-  const asked = useOperation(getMember, { params: { organisationId: branchId, memberId } })
+  const request = useOperation(getMember, { params: { organisationId: branchId, memberId } })
   const [editing, setEditing] = useState<Input | null>(null)
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(member) =>
         editing === null ? (
           <MemberRecord member={member} onEdit={(numbers) => setEditing(filled(member, numbers))} />
@@ -33,6 +33,6 @@ function Known({ branchId, memberId }: { branchId: string; memberId: string }) {
           <MemberForm branchId={branchId} memberId={memberId} saved={editing} latest={member} onDone={() => setEditing(null)} />
         )
       }
-    </Answer>
+    </QueryBoundary>
   )
 }

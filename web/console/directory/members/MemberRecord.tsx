@@ -2,9 +2,9 @@ import { genders, type MemberDate, signIns } from '#contract/directory/members'
 import { showMonthOnly } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { Facts } from '../../ui/list/Facts.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { stageTones } from './columns.tsx'
 import { History } from './History.tsx'
 import type { Numbers } from './input.ts'
@@ -16,7 +16,7 @@ import { useCodeWords } from './translations.ts'
 /** All that is on record of a member. The numbers stay masked until somebody says what for. */
 export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numbers: Numbers) => void }) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   // How somebody is reached does not cross.
   const isWhole = useSession().me.zone !== 'intranet'
   const words = useCodeWords()
@@ -34,16 +34,18 @@ export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numb
       </p>
       <p className="quiet">{member.organisationName}</p>
       <section className="inset" aria-label={t('console.member.axes')}>
-        <Mark tone={stageTones[member.stage]}>{t(`console.stageSentence.${member.stage}`)}</Mark>
-        <Mark tone={member.membership === 'NORMAL' ? 'ok' : 'wait'}>{t(`console.membershipSentence.${member.membership}`)}</Mark>
+        <StatusBadge tone={stageTones[member.stage]}>{t(`console.stageSentence.${member.stage}`)}</StatusBadge>
+        <StatusBadge tone={member.membership === 'NORMAL' ? 'ok' : 'wait'}>
+          {t(`console.membershipSentence.${member.membership}`)}
+        </StatusBadge>
         {member.stage !== 'FORMER' && (
           <>
-            <Mark tone={member.contact === 'IN_CONTACT' ? 'ok' : 'late'}>
+            <StatusBadge tone={member.contact === 'IN_CONTACT' ? 'ok' : 'late'}>
               {t(`console.contactSentence.${member.contact}`, { since: date('lostContactSince') ?? '—' })}
-            </Mark>
-            <Mark tone={member.mobility === 'RESIDENT' ? 'ok' : 'accent'}>
+            </StatusBadge>
+            <StatusBadge tone={member.mobility === 'RESIDENT' ? 'ok' : 'accent'}>
               {t(`console.mobilitySentence.${member.mobility}`, { destination: member.flowDestination || '—' })}
-            </Mark>
+            </StatusBadge>
           </>
         )}
         <p>{t(member.counts ? 'console.member.countsSentence' : 'console.member.countsNotSentence')}</p>

@@ -2,11 +2,11 @@ import { Button } from 'antd'
 import { listMembers, mobilities, stages } from '#contract/directory/members'
 import { isBranch, type Organisation } from '../organisations/organisation/organisation.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { usePages } from '../../../shared/query.ts'
+import { usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import { newIdFor } from '../../ui/field/draft.ts'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { ImportButton } from '../../administration/imports/ImportButton.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -18,14 +18,14 @@ import { MemberPane } from './MemberPane.tsx'
 /** 党员: the members of a branch or of everything below, and the record of one beside the list. */
 export function MembersPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   if (!may('read:member')) return <Empty text={t('console.members.notForPost')} />
   return <Members organisation={organisation} />
 }
 
 function Members({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   const { me } = useSession()
   const columns = useMemberColumns(organisation)
   const filters = useFilters({
@@ -50,14 +50,14 @@ function Members({ organisation }: { organisation: Organisation }) {
       nameOf: (each) => t(`console.members.sortBy.${each}`),
     },
   })
-  const asked = usePages(listMembers, { params: { organisationId: organisation.id }, query: { ...filters.chosen, limit: 100 } })
-  const first = asked.data?.pages[0]
+  const request = usePagedOperation(listMembers, { params: { organisationId: organisation.id }, query: { ...filters.chosen, limit: 100 } })
+  const first = request.data?.pages[0]
   const writes = may('write:member') && isBranch(organisation) && organisation.dissolvedOn === null
   return (
     <ListPage
       label={t('console.page.members')}
       filters={filters}
-      asked={asked}
+      asked={request}
       empty={t(filters.narrowed ? 'console.members.noneFound' : 'console.members.empty')}
       columns={columns}
       idOf={(row) => `${row.organisationId}~${row.id}`}

@@ -15,7 +15,7 @@ import type { Member } from './member.ts'
 
 export function Transfer({ member }: { member: Member }) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const address = useAddress()
   const transferring = useAction(transferMember)
   const [open, setOpen] = useState(false)
@@ -42,7 +42,7 @@ export function Transfer({ member }: { member: Member }) {
         transferring.run({ params: { organisationId, memberId: id }, body: { branchId: typed.branchId ?? '', since: typed.since ?? '' } })
       }
       onDone={(moved) => {
-        say(t('console.transfer.done', { name, branch: moved.organisationName }))
+        toast(t('console.transfer.done', { name, branch: moved.organisationName }))
         // The record is opened where it is now.
         address.set({ member: `${moved.organisationId}~${id}` })
       }}

@@ -3,7 +3,7 @@ import { contacts, genders, type MemberRow, memberships, mobilities, stages } fr
 import { showMonthOnly } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/Rows.tsx'
 
 export type Row = z.output<typeof MemberRow>
@@ -40,7 +40,7 @@ export function useMemberColumns({ children }: { children: number }): Column<Row
     {
       key: 'stage',
       title: t('console.member.stage'),
-      cell: (row) => <Mark tone={stageTones[row.stage]}>{t(stages.words[row.stage])}</Mark>,
+      cell: (row) => <StatusBadge tone={stageTones[row.stage]}>{t(stages.words[row.stage])}</StatusBadge>,
     },
     { key: 'counts', title: t('console.member.counts'), cell: (row) => t(row.counts ? 'console.yes' : 'console.no') },
     { key: 'gender', title: t('console.member.gender'), cell: (row) => t(genders.words[row.gender]), spare: true },
@@ -53,7 +53,7 @@ export function useMemberColumns({ children }: { children: number }): Column<Row
         ) : row.mobility === 'RESIDENT' ? (
           t(mobilities.words.RESIDENT)
         ) : (
-          <Mark tone="accent">{t(mobilities.words[row.mobility])}</Mark>
+          <StatusBadge tone="accent">{t(mobilities.words[row.mobility])}</StatusBadge>
         ),
     },
     {
@@ -65,7 +65,7 @@ export function useMemberColumns({ children }: { children: number }): Column<Row
         ) : row.contact === 'IN_CONTACT' ? (
           t(contacts.words.IN_CONTACT)
         ) : (
-          <Mark tone="late">{t(contacts.words.LOST_CONTACT)}</Mark>
+          <StatusBadge tone="late">{t(contacts.words.LOST_CONTACT)}</StatusBadge>
         ),
       spare: true,
     },
@@ -73,7 +73,11 @@ export function useMemberColumns({ children }: { children: number }): Column<Row
       key: 'membership',
       title: t('console.member.membership'),
       cell: (row) =>
-        row.membership === 'NORMAL' ? t(memberships.words.NORMAL) : <Mark tone="wait">{t(memberships.words[row.membership])}</Mark>,
+        row.membership === 'NORMAL' ? (
+          t(memberships.words.NORMAL)
+        ) : (
+          <StatusBadge tone="wait">{t(memberships.words[row.membership])}</StatusBadge>
+        ),
       spare: true,
     },
     {

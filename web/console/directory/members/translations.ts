@@ -1,9 +1,9 @@
 import { educations, ethnicities } from '#contract/codes'
-import { addWords, useT } from '../../../shared/i18n.ts'
+import { addTranslations, useT } from '../../../shared/i18n.ts'
 import en from '../../../shared/directory/members/i18n/memberDates.en.json'
 import zh from '../../../shared/directory/members/i18n/memberDates.zh.json'
 
-addWords({ memberDates: zh }, { memberDates: en })
+addTranslations({ memberDates: zh }, { memberDates: en })
 
 /** The words for the codes; an unknown code is shown as it is. */
 export function useCodeWords() {

@@ -3,14 +3,14 @@ import { Alert, Button, Popconfirm } from 'antd'
 import type { ReturnsOf } from '#contract/operation'
 import { confirmDefaults, type listRules } from '#contract/directory/provisions'
 import { showDay } from '../../../shared/dates.ts'
-import { addWords, useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { addTranslations, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import en from '../../../shared/directory/provisions/i18n/ruleDefaults.en.json'
 import zh from '../../../shared/directory/provisions/i18n/ruleDefaults.zh.json'
 import { useAction } from '../../../shared/query.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import type { Organisation } from '../organisations/organisation/organisation.ts'
 
-addWords({ ruleDefaults: zh }, { ruleDefaults: en })
+addTranslations({ ruleDefaults: zh }, { ruleDefaults: en })
 
 type Rule = ReturnsOf<typeof listRules>['items'][number]
 
@@ -19,7 +19,7 @@ export const isUnconfirmed = ({ defaultReason, confirmation }: Rule): boolean =>
 /** Says why one rule's values are defaults, and lets the top organisation confirm them. */
 export function DefaultNotice({ organisation, rule }: { organisation: Organisation; rule: Rule }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const confirming = useAction(confirmDefaults)
   const { id, defaultReason, confirmation, configurable } = rule
@@ -39,7 +39,7 @@ export function DefaultNotice({ organisation, rule }: { organisation: Organisati
   const confirm = () => void confirming.run({ params: { organisationId: organisation.id }, body: { ruleIds: [id] } }).catch(() => {})
   const description = (
     <>
-      <p>{t(configurable ? 'ruleDefaults.changeable' : 'ruleDefaults.fixed', { reason: say(defaultReason) })}</p>
+      <p>{t(configurable ? 'ruleDefaults.changeable' : 'ruleDefaults.fixed', { reason: localize(defaultReason) })}</p>
       {organisation.parentId === null ? (
         <Button loading={confirming.busy} onClick={confirm}>
           {t('ruleDefaults.confirm')}
@@ -47,7 +47,7 @@ export function DefaultNotice({ organisation, rule }: { organisation: Organisati
       ) : (
         <p>{t('ruleDefaults.byTop')}</p>
       )}
-      <Refusal problem={confirming.problem} />
+      <FormError problem={confirming.problem} />
     </>
   )
   return (
@@ -69,7 +69,7 @@ export function ConfirmListed({ organisation, rules }: { organisation: Organisat
   if (organisation.parentId !== null || ruleIds.length === 0) return null
   return (
     <>
-      <Refusal problem={confirming.problem} />
+      <FormError problem={confirming.problem} />
       <Popconfirm
         title={t('ruleDefaults.confirmListedQuestion', { count: ruleIds.length })}
         onConfirm={() => void confirming.run({ params: { organisationId: organisation.id }, body: { ruleIds } }).catch(() => {})}

@@ -3,12 +3,12 @@ import { useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { type listRules, putProvision } from '#contract/directory/provisions'
 import { kindFor, type Parameter, parametersOf, paramsInWords, valueInWords, withParameter } from '#rules'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { Choice } from '../../ui/field/Choice.tsx'
 import { newIdFor, useDraft } from '../../ui/field/draft.ts'
 import { Field } from '../../ui/field/Field.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { Facts } from '../../ui/list/Facts.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { NumberField } from '../../ui/field/NumberField.tsx'
@@ -25,8 +25,8 @@ interface RuleRecordProps {
 /** One rule: what it says here, what it says in general, what was laid down when, and the way to lay down something else. */
 export function RuleRecord({ organisation, rule }: RuleRecordProps) {
   const t = useT()
-  const say = useSay()
-  const may = useMay()
+  const localize = useLocalize()
+  const may = usePermission()
   const [laying, setLaying] = useState(false)
   const { name, citation, configurable, params, general, provisions, id, version } = rule
   const leadsArea = organisation.kind === 'LOCAL_COMMITTEE' || organisation.parentId === null
@@ -37,8 +37,8 @@ export function RuleRecord({ organisation, rule }: RuleRecordProps) {
       <Facts
         facts={[
           [t('console.rule.name'), name],
-          [t('console.rules.says'), say(paramsInWords(params))],
-          [t('console.rules.general'), say(paramsInWords(general))],
+          [t('console.rules.says'), localize(paramsInWords(params))],
+          [t('console.rules.general'), localize(paramsInWords(general))],
           [t('console.rule.citation'), citation],
           [t('console.rule.version'), `${id} · ${version}`],
         ]}
@@ -50,7 +50,7 @@ export function RuleRecord({ organisation, rule }: RuleRecordProps) {
             {provisions.map((each) => (
               <li key={each.id}>
                 <b>{t('console.rules.from', { area: each.areaName, day: each.from })}</b>{' '}
-                {each.params === null ? t('console.rules.givenBackLong') : say(paramsInWords(each.params))}
+                {each.params === null ? t('console.rules.givenBackLong') : localize(paramsInWords(each.params))}
                 <br />
                 <span className="quiet">{t('console.rules.by', { source: each.source, name: each.byName })}</span>
               </li>
@@ -73,7 +73,7 @@ export function RuleRecord({ organisation, rule }: RuleRecordProps) {
 /** The form starts from how the rule reads now. */
 function Lay({ organisation, rule, onDone }: RuleRecordProps & { onDone: () => void }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const laying = useAction(putProvision)
   const [id] = useState(() => newIdFor(`provision.${organisation.id}.${rule.id}`))
   const saved = { params: rule.params as typeof rule.params | null, from: null as string | null, source: '', article: '' }
@@ -115,7 +115,7 @@ function Lay({ organisation, rule, onDone }: RuleRecordProps & { onDone: () => v
       {parametersOf(params)
         .filter(({ path }) => path !== 'per' || kindFor(rule.id) !== null)
         .map((parameter) => (
-          <Field key={parameter.path} label={say(parameter.name)} wrong={laying.problem?.of(`body.params.${parameter.path}`)}>
+          <Field key={parameter.path} label={localize(parameter.name)} wrong={laying.problem?.of(`body.params.${parameter.path}`)}>
             <Value parameter={parameter} onChange={(value) => draft.change({ params: withParameter(params, parameter.path, value) })} />
           </Field>
         ))}
@@ -132,7 +132,7 @@ interface ValueProps {
 
 /** A number, or one of the few words the rule leaves open. */
 function Value({ parameter: { value, choices }, onChange, ...rest }: ValueProps) {
-  const say = useSay()
+  const localize = useLocalize()
   return choices === undefined ? (
     <NumberField {...rest} min={0} max={100_000} value={Number(value)} onChange={(next) => next !== null && onChange(next)} />
   ) : (
@@ -140,7 +140,7 @@ function Value({ parameter: { value, choices }, onChange, ...rest }: ValueProps)
       {...rest}
       value={String(value)}
       options={choices}
-      nameOf={(each) => say(valueInWords(each))}
+      nameOf={(each) => localize(valueInWords(each))}
       onChoose={(each) => each !== undefined && onChange(each)}
     />
   )

@@ -1,9 +1,9 @@
 /** 规则: every rule as it reads here today, and what this province, prefecture or county has laid down itself. */
 import { listRules } from '#contract/directory/provisions'
 import { paramsInWords } from '#rules'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type Column } from '../../ui/list/Rows.tsx'
 import type { Organisation } from '../organisations/organisation/organisation.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -14,7 +14,7 @@ import { RuleRecord, type RuleHere } from './RuleRecord.tsx'
 export function RulesPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const columns = useRuleColumns()
-  const asked = useOperation(listRules, { params: { organisationId: organisation.id } })
+  const request = useOperation(listRules, { params: { organisationId: organisation.id } })
   const filters = useFilters({
     words: { type: 'text', label: t('console.rules.search') },
     which: {
@@ -26,7 +26,7 @@ export function RulesPage({ organisation }: { organisation: Organisation }) {
     },
   })
   const { which, words = '' } = filters.chosen
-  const items = asked.data?.items.filter(
+  const items = request.data?.items.filter(
     (rule) =>
       ({ all: true, open: rule.configurable, own: rule.provisions.length > 0, unconfirmed: isUnconfirmed(rule) })[which] &&
       `${rule.id} ${rule.name} ${rule.citation}`.toLowerCase().includes(words.toLowerCase()),
@@ -36,15 +36,15 @@ export function RulesPage({ organisation }: { organisation: Organisation }) {
       label={t('console.page.rules')}
       filters={filters}
       note={t('console.rules.note')}
-      totals={asked.data && t('ruleDefaults.count', { count: asked.data.items.filter(isUnconfirmed).length })}
+      totals={request.data && t('ruleDefaults.count', { count: request.data.items.filter(isUnconfirmed).length })}
       renderActs={() => which === 'unconfirmed' && <ConfirmListed organisation={organisation} rules={items ?? []} />}
-      asked={{ ...asked, data: items && { items } }}
+      asked={{ ...request, data: items && { items } }}
       empty={t(which === 'own' && words === '' ? 'console.rules.noneOwn' : 'console.rules.notFound')}
       columns={columns}
       idOf={({ id }) => id}
       beside={{
         rule(ruleId) {
-          const rule = asked.data?.items.find(({ id }) => id === ruleId)
+          const rule = request.data?.items.find(({ id }) => id === ruleId)
           return rule && { title: rule.name, body: <RuleRecord organisation={organisation} rule={rule} /> }
         },
       }}
@@ -54,23 +54,23 @@ export function RulesPage({ organisation }: { organisation: Organisation }) {
 
 function useRuleColumns(): Column<RuleHere>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   return [
     { key: 'name', title: t('console.rule.name'), cell: ({ name }) => <b>{name}</b> },
-    { key: 'says', title: t('console.rules.says'), cell: ({ params }) => say(paramsInWords(params)) || '—' },
+    { key: 'says', title: t('console.rules.says'), cell: ({ params }) => localize(paramsInWords(params)) || '—' },
     { key: 'source', title: t('console.rule.citation'), cell: ({ citation }) => citation, spare: true },
     {
       key: 'own',
       title: t('console.rules.provisions'),
       cell(rule) {
         const [latest] = rule.provisions
-        if (isUnconfirmed(rule)) return <Mark tone="wait">{t('ruleDefaults.unconfirmed')}</Mark>
-        if (rule.defaultReason !== null) return <Mark tone="ok">{t('ruleDefaults.confirmed')}</Mark>
+        if (isUnconfirmed(rule)) return <StatusBadge tone="wait">{t('ruleDefaults.unconfirmed')}</StatusBadge>
+        if (rule.defaultReason !== null) return <StatusBadge tone="ok">{t('ruleDefaults.confirmed')}</StatusBadge>
         if (latest === undefined) return t(rule.configurable ? 'console.rules.open' : 'console.rules.fixed')
         return (
-          <Mark tone={latest.params === null ? 'calm' : 'accent'}>
+          <StatusBadge tone={latest.params === null ? 'calm' : 'accent'}>
             {t(latest.params === null ? 'console.rules.givenBack' : 'console.rules.laidDown', { area: latest.areaName, day: latest.from })}
-          </Mark>
+          </StatusBadge>
         )
       },
     },

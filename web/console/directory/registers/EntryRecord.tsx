@@ -5,7 +5,7 @@ import { getEntry, putEntry } from '#contract/directory/registers'
 import type { Answers } from '#procedures'
 import { answersInWords } from '../../../shared/core/cases/said.ts'
 import { showDay } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { CodePicture } from '../../../shared/CodePicture.tsx'
 import { platformOrigin } from '../../../shared/origin.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
@@ -13,8 +13,8 @@ import { CallButton } from '../../../shared/core/rooms/late.ts'
 import { CaseForm } from '../../core/cases/CaseForm.tsx'
 import { DayField } from '../../ui/field/DayField.tsx'
 import { Field } from '../../ui/field/Field.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { usePermission } from '../../ui/permissions.ts'
 import { useUndo } from '../../ui/undo.tsx'
 import { Facts } from '../../ui/list/Facts.tsx'
 import { type Entry, fieldsOf, type Register } from './register.ts'
@@ -27,14 +27,14 @@ interface EntryProps {
 
 export function EntryRecord({ organisationId, register, entryId }: EntryProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
-  const may = useMay()
+  const may = usePermission()
   const [writing, setWriting] = useState(false)
-  const asked = useOperation(getEntry, { params: { organisationId, register: register.code, entryId } })
-  const wordsOf = (answers: Answers) => answersInWords(fieldsOf(register), answers, say)
+  const request = useOperation(getEntry, { params: { organisationId, register: register.code, entryId } })
+  const wordsOf = (answers: Answers) => answersInWords(fieldsOf(register), answers, localize)
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {({ changes, ...entry }) =>
         writing ? (
           <EntryForm
@@ -92,7 +92,7 @@ export function EntryRecord({ organisationId, register, entryId }: EntryProps) {
           </div>
         )
       }
-    </Answer>
+    </QueryBoundary>
   )
 }
 

@@ -6,13 +6,13 @@ import { listEntries, listRegisters } from '#contract/directory/registers'
 import { answerInWords } from '../../../shared/core/cases/said.ts'
 import { callForFile } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
-import { useOperation, usePages } from '../../../shared/query.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useFile } from '../../../shared/download.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { FormError } from '../../ui/field/Field.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { usePermission } from '../../ui/permissions.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import type { Column } from '../../ui/list/Rows.tsx'
@@ -53,9 +53,9 @@ function Alone({ register }: { register: string }) {
 }
 
 function Registers({ organisationId, ofAgency, leadsArea = false }: RegistersProps) {
-  const asked = useOperation(listRegisters, {})
+  const request = useOperation(listRegisters, {})
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {({ items }) => (
         <One
           organisationId={organisationId}
@@ -64,21 +64,21 @@ function Registers({ organisationId, ofAgency, leadsArea = false }: RegistersPro
           )}
         />
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }
 
 function One({ organisationId, registers }: { organisationId: string; registers: Register[] }) {
   const t = useT()
-  const say = useSay()
-  const may = useMay()
+  const localize = useLocalize()
+  const may = usePermission()
   const { post } = useSession()
   const filters = useFilters({
     register: {
       type: 'one of',
       label: t('console.page.registers'),
       options: registers.map(({ code }) => code),
-      nameOf: (code) => say(registers.find((each) => each.code === code)?.words ?? { zh: '', en: '' }),
+      nameOf: (code) => localize(registers.find((each) => each.code === code)?.words ?? { zh: '', en: '' }),
       usual: registers[0]?.code ?? '',
       spread: true,
       clears: ['entry', 'new'],
@@ -89,7 +89,7 @@ function One({ organisationId, registers }: { organisationId: string; registers:
   const { register: code, ...query } = filters.chosen
   const register = registers.find((each) => each.code === code)
   const params = { organisationId, register: code }
-  const asked = usePages(listEntries, { params, query: { ...query, limit: 100 } })
+  const request = usePagedOperation(listEntries, { params, query: { ...query, limit: 100 } })
   const columns = useColumns(register)
   const book = useFile(() => callForFile(getRegisterBook, { params }))
   if (register === undefined) return null
@@ -98,10 +98,10 @@ function One({ organisationId, registers }: { organisationId: string; registers:
   const adds = keeps && !register.isPlace && (code !== 'grids' || post?.organisationKind === 'STATION')
   return (
     <ListPage
-      label={say(register.words)}
+      label={localize(register.words)}
       filters={filters}
-      totals={asked.data && t('console.registers.total', { count: asked.data.pages[0]?.total ?? 0 })}
-      asked={asked}
+      totals={request.data && t('console.registers.total', { count: request.data.pages[0]?.total ?? 0 })}
+      asked={request}
       empty={t(filters.narrowed ? 'console.registers.notFound' : 'console.registers.empty')}
       columns={columns}
       idOf={({ id }) => id}
@@ -116,7 +116,7 @@ function One({ organisationId, registers }: { organisationId: string; registers:
       adds={adds && { words: t('console.registers.add'), newId }}
       beside={{
         entry: (entryId) => ({
-          title: say(register.words),
+          title: localize(register.words),
           body: <EntryRecord organisationId={organisationId} register={register} entryId={entryId} />,
         }),
         new: (entryId, open) => ({
@@ -133,22 +133,22 @@ function One({ organisationId, registers }: { organisationId: string; registers:
         }),
       }}
     >
-      <p className="toolbar quiet">{say(register.about)}</p>
-      <Refusal problem={book.problem} />
+      <p className="toolbar quiet">{localize(register.about)}</p>
+      <FormError problem={book.problem} />
     </ListPage>
   )
 }
 
 function useColumns(register: Register | undefined): Column<Entry>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const listed = Object.entries(register === undefined ? {} : fieldsOf(register)).filter(([, field]) => field.listed === true)
   return [
     ...listed.map(([key, field], n): Column<Entry> => {
-      const cell = ({ answers }: Entry) => (answers[key] === undefined ? '—' : answerInWords(field, answers[key], say))
+      const cell = ({ answers }: Entry) => (answers[key] === undefined ? '—' : answerInWords(field, answers[key], localize))
       return {
         key,
-        title: say(field.short ?? field.words),
+        title: localize(field.short ?? field.words),
         cell: n === 0 ? (entry) => <b>{cell(entry)}</b> : cell,
         number: field.type === 'number',
         spare: n > 3,

@@ -8,10 +8,10 @@ import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { CaseForm } from '../../core/cases/CaseForm.tsx'
 import { useAddress } from '../../ui/address.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { PlaceLink } from '../../ui/PlaceLink.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/Rows.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
@@ -21,14 +21,14 @@ export function AdmissionsPage({ organisation: { id: organisationId } }: { organ
   const t = useT()
   const address = useAddress()
   const ended = address.get('ended') !== undefined
-  const asked = useOperation(listAdmissions, { params: { organisationId }, query: ended ? { ended: 'yes' } : {} })
-  const { items = [], more = false, begins = false, toJoin = [], quota = null, books = null } = asked.data ?? {}
+  const request = useOperation(listAdmissions, { params: { organisationId }, query: ended ? { ended: 'yes' } : {} })
+  const { items = [], more = false, begins = false, toJoin = [], quota = null, books = null } = request.data ?? {}
   const columns = useColumns(items, organisationId, ended)
   const show = (admission: string) => address.set({ admission, new: undefined })
   return (
     <ListPage
       label={t('admission.title')}
-      asked={asked}
+      asked={request}
       empty={t(ended ? 'admission.noneEnded' : 'admission.none')}
       columns={columns}
       idOf={({ id }) => id}
@@ -69,7 +69,7 @@ function useColumns(items: readonly Row[], organisationId: string, ended: boolea
       title: t('admission.when'),
       cell: (row) => (
         <span title={[row.next?.earliest, row.next?.latest].flatMap((day) => (day ? [t(day.sentence)] : [])).join('\n')}>
-          {daysOf(row) || '—'} {row.next?.late === true && <Mark tone="late">{t('shared.turn.late')}</Mark>}
+          {daysOf(row) || '—'} {row.next?.late === true && <StatusBadge tone="late">{t('shared.turn.late')}</StatusBadge>}
         </span>
       ),
     },
@@ -78,6 +78,6 @@ function useColumns(items: readonly Row[], organisationId: string, ended: boolea
 }
 
 export function AdmissionRecord({ organisationId, admissionId }: { organisationId: string; admissionId: string }) {
-  const asked = useOperation(getAdmission, { params: { organisationId, admissionId } }, { staleTime: 0 })
-  return <Answer asked={asked}>{(admission) => <Way admission={admission} face={face} />}</Answer>
+  const request = useOperation(getAdmission, { params: { organisationId, admissionId } }, { staleTime: 0 })
+  return <QueryBoundary asked={request}>{(admission) => <Way admission={admission} face={face} />}</QueryBoundary>
 }

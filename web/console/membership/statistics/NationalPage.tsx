@@ -15,14 +15,14 @@ import type { ReturnsOf } from '#contract/operation'
 import { call } from '../../../shared/client.ts'
 import { showDay } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useAction, usePages, useWork } from '../../../shared/query.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { useAction, usePagedOperation, useAsyncAction } from '../../../shared/query.ts'
+import { FormError } from '../../ui/field/Field.tsx'
 import { SheetChoice } from '../../ui/field/SheetChoice.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { useUndo } from '../../ui/undo.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/Rows.tsx'
 import { MemberPane } from '../../directory/members/MemberPane.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
@@ -39,14 +39,14 @@ export function NationalPage({ organisation: { id: organisationId } }: { organis
   const filters = useFilters({
     kind: { type: 'one of', label: t('statistics.national.kind'), none: t('statistics.national.anyKind'), options: differenceKinds },
   })
-  const asked = usePages(listDifferences, { params: { organisationId }, query: { ...filters.chosen, limit: 100 } })
+  const request = usePagedOperation(listDifferences, { params: { organisationId }, query: { ...filters.chosen, limit: 100 } })
   const columns = useColumns(organisationId)
-  const first = asked.data?.pages[0]
+  const first = request.data?.pages[0]
   return (
     <ListPage
       label={t('console.page.national')}
       filters={filters}
-      asked={asked}
+      asked={request}
       empty={t(first?.uploaded ? 'statistics.national.alike' : 'statistics.national.none')}
       totals={first?.uploaded ? t('statistics.national.totals', { same: first.same, ...first.counts }) : undefined}
       above={first && <Upload organisationId={organisationId} uploaded={first.uploaded} />}
@@ -77,7 +77,7 @@ function useColumns(organisationId: string): Column<Difference>[] {
     {
       key: 'kind',
       title: t('statistics.national.kind'),
-      cell: ({ kind }) => <Mark tone={tones[kind]}>{t(differenceKinds.words[kind])}</Mark>,
+      cell: ({ kind }) => <StatusBadge tone={tones[kind]}>{t(differenceKinds.words[kind])}</StatusBadge>,
     },
     { key: 'what', title: t('statistics.national.what'), cell: (row) => <Fields organisationId={organisationId} difference={row} /> },
   ]
@@ -86,11 +86,11 @@ function useColumns(organisationId: string): Column<Difference>[] {
 function Upload({ organisationId, uploaded }: { organisationId: string; uploaded: Differences['uploaded'] }) {
   const t = useT()
   const language = useLanguage()
-  const writes = useMay()('write:member')
+  const writes = usePermission()('write:member')
   const dropping = useAction(dropNationalRoster)
   const [notices, setNotices] = useState<ReturnsOf<typeof readNationalRoster>['notices']>([])
   const params = { organisationId }
-  const putting = useWork(async (file: File) => {
+  const putting = useAsyncAction(async (file: File) => {
     setNotices([])
     const { items, rows, notices: found } = await call(readNationalRoster, { params, body: file })
     await call(putNationalRoster, { params, body: { items, rows } })
@@ -121,7 +121,7 @@ function Upload({ organisationId, uploaded }: { organisationId: string; uploaded
           ))}
         </details>
       )}
-      <Refusal problem={putting.problem ?? dropping.problem} />
+      <FormError problem={putting.problem ?? dropping.problem} />
     </section>
   )
 }
@@ -129,7 +129,7 @@ function Upload({ organisationId, uploaded }: { organisationId: string; uploaded
 function Fields({ organisationId, difference: { memberId, name, fields, note } }: { organisationId: string; difference: Difference }) {
   const t = useT()
   const tell = useUndo()
-  const writes = useMay()('write:member')
+  const writes = usePermission()('write:member')
   const taking = useAction(takeItem)
 
   function take({ item, there }: Difference['fields'][number]) {
@@ -163,7 +163,7 @@ function Fields({ organisationId, difference: { memberId, name, fields, note } }
         )
       })}
       {note && <p className="quiet">{t(note)}</p>}
-      <Refusal problem={taking.problem} />
+      <FormError problem={taking.problem} />
     </div>
   )
 }

@@ -5,8 +5,8 @@ import { callForFile } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useFile } from '../../../shared/download.ts'
 import { useDraft } from '../../ui/field/draft.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { FormError } from '../../ui/field/Field.tsx'
+import { usePermission } from '../../ui/permissions.ts'
 import { ImportButton } from '../../administration/imports/ImportButton.tsx'
 
 export function RosterFiles({ organisationId }: { organisationId: string }) {
@@ -22,7 +22,7 @@ export function RosterFiles({ organisationId }: { organisationId: string }) {
 
 function Out(params: { organisationId: string }) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   // It is still there for whoever comes back once the other person has agreed.
   const draft = useDraft(`roster.${params.organisationId}`, { purpose: '' })
   const { purpose } = draft.value
@@ -50,7 +50,7 @@ function Out(params: { organisationId: string }) {
           </div>
         </>
       )}
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </section>
   )
 }

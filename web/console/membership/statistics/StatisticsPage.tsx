@@ -10,21 +10,21 @@ import {
   lockStatistics,
   type Statistics,
 } from '#contract/membership/statistics'
-import { dayOf, everywhere, lockBy } from '#rules'
+import { dayOf, nationalDefault, lockBy } from '#rules'
 import { callForFile } from '../../../shared/client.ts'
 import { showDay, showMoment } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useAction, useOperation, usePages } from '../../../shared/query.ts'
+import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useFile } from '../../../shared/download.ts'
 import { Choice } from '../../ui/field/Choice.tsx'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { useAddress } from '../../ui/address.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { useMay } from '../../ui/permissions.ts'
-import { Beside } from '../../ui/list/SplitView.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { usePermission } from '../../ui/permissions.ts'
+import { SplitView } from '../../ui/list/SplitView.tsx'
 import { Listing } from '../../ui/list/Listing.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { Tables, wordsOf } from './Tables.tsx'
 import './translations.ts'
@@ -46,19 +46,19 @@ export function StatisticsPage({ organisation }: { organisation: Organisation })
   const address = useAddress()
   const today = useToday()
   const thisYear = Number(today.slice(0, 4))
-  const usual = today <= lockBy(thisYear - 1, everywhere.at) ? thisYear - 1 : thisYear
+  const usual = today <= lockBy(thisYear - 1, nationalDefault.at) ? thisYear - 1 : thisYear
   const year = Number(address.get('year')) || usual
   const params = { organisationId: organisation.id, year }
   const [following, setFollowing] = useState(false)
-  const asked = useOperation(getStatistics, { params }, following ? { refetchInterval: followMilliseconds } : {})
-  const going = asked.data !== undefined && isGoing(asked.data)
+  const request = useOperation(getStatistics, { params }, following ? { refetchInterval: followMilliseconds } : {})
+  const going = request.data !== undefined && isGoing(request.data)
   if (going !== following) setFollowing(going)
   const cell = address.get('cell')
-  const figures = asked.data?.figures
+  const figures = request.data?.figures
   const what = cell === undefined || !figures ? undefined : wordsOf(figures, cell)
   const years = new Set([...Array.from({ length: yearsShown }, (_, n) => thisYear - n), year])
   return (
-    <Beside
+    <SplitView
       list={
         <>
           <div className="toolbar">
@@ -69,9 +69,9 @@ export function StatisticsPage({ organisation }: { organisation: Organisation })
               nameOf={(each) => t('statistics.yearOf', { year: each })}
               onChoose={(chosen) => address.set({ year: chosen, cell: undefined })}
             />
-            {asked.data && <Standing year={asked.data} />}
+            {request.data && <Standing year={request.data} />}
           </div>
-          <Answer asked={asked}>
+          <QueryBoundary asked={request}>
             {(said) => (
               <section className="stack">
                 {said.figures && <p className="year-in-words">{t(said.figures.sentence)}</p>}
@@ -80,7 +80,7 @@ export function StatisticsPage({ organisation }: { organisation: Organisation })
                 {said.figures && <Tables figures={said.figures} open={cell} onOpen={(opened) => address.set({ cell: opened })} />}
               </section>
             )}
-          </Answer>
+          </QueryBoundary>
         </>
       }
       record={
@@ -100,7 +100,7 @@ export function StatisticsPage({ organisation }: { organisation: Organisation })
 function Standing({ year: { state, locked, lockBy: due } }: { year: Year }) {
   const t = useT()
   const day = showDay(locked === null ? due : dayOf(new Date(locked.at)), useLanguage())
-  return <Mark tone={tones[state]}>{t(`statistics.state.${state}`, { day, name: locked?.byName })}</Mark>
+  return <StatusBadge tone={tones[state]}>{t(`statistics.state.${state}`, { day, name: locked?.byName })}</StatusBadge>
 }
 
 /** Of an organisation too large to be counted at once. */
@@ -122,7 +122,7 @@ function Counting({ params, year: { counting, figures, state } }: { params: Para
         {t(at === null ? 'statistics.count' : 'statistics.countAgain')}
       </Button>
       <span className="quiet">{at === null ? t('statistics.large') : t('statistics.countedAt', { time: showMoment(at, language) })}</span>
-      <Refusal problem={asking.problem} />
+      <FormError problem={asking.problem} />
     </div>
   )
 }
@@ -130,7 +130,7 @@ function Counting({ params, year: { counting, figures, state } }: { params: Para
 /** Locking cannot be undone, so it says what it means and is asked once more. */
 function Acts({ params, year: { state, figures, name, year } }: { params: Params; year: Year }) {
   const t = useT()
-  const mayLock = useMay()('change:organisation')
+  const mayLock = usePermission()('change:organisation')
   const locking = useAction(lockStatistics)
   const [isAsking, setAsking] = useState(false)
   const { take, taking, problem } = useFile((form: 'PDF' | 'EXCEL') => callForFile(getStatisticsPaper, { params, query: { form } }))
@@ -162,7 +162,7 @@ function Acts({ params, year: { state, figures, name, year } }: { params: Params
           </div>
         </div>
       )}
-      <Refusal problem={locking.problem ?? problem} />
+      <FormError problem={locking.problem ?? problem} />
     </>
   )
 }
@@ -170,12 +170,12 @@ function Acts({ params, year: { state, figures, name, year } }: { params: Params
 function Names({ params, cell }: { params: Params; cell: string }) {
   const t = useT()
   const language = useLanguage()
-  const asked = usePages(listCounted, { params, query: { cell, limit: 100 } })
-  const rows = asked.data?.items ?? []
+  const request = usePagedOperation(listCounted, { params, query: { cell, limit: 100 } })
+  const rows = request.data?.items ?? []
   return (
     <Listing
       label={t('statistics.name')}
-      asked={asked}
+      asked={request}
       empty={t('statistics.nobody')}
       idOf={(row) => String(rows.indexOf(row))}
       columns={[

@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { Statistics } from '#contract/membership/statistics'
 import type { Words } from '#contract/vocabulary'
 import { useT } from '../../../shared/i18n.ts'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 
 type Figures = NonNullable<z.output<typeof Statistics>['figures']>
 
@@ -23,7 +23,7 @@ interface TablesProps {
 
 export function Tables({ figures: { beginning, changes, unexplained, end, tables }, open, onOpen }: TablesProps) {
   const t = useT()
-  const opens = useMay()('read:member')
+  const opens = usePermission()('read:member')
   const figure = (cell: string, what: string, count: string | number) => (
     <td>
       {count === 0 || !opens ? (

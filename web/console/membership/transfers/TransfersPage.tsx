@@ -6,16 +6,16 @@ import { getTransferFile, importTransferFile, listTransfers, transferFiles } fro
 import { useBegins } from '../../../shared/core/cases/useBegins.ts'
 import { callForFile } from '../../../shared/client.ts'
 import { showDay } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useFile } from '../../../shared/download.ts'
 import '../../../shared/membership/transfers/translations.ts'
 import { Beginning } from '../../core/cases/Beginning.tsx'
 import { CaseRecord } from '../../core/cases/CaseRecord.tsx'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/Rows.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
@@ -27,21 +27,21 @@ export function TransfersPage({ organisation: { id: organisationId, kind } }: { 
   const t = useT()
   const begins = useBegins()
   const isOwn = useSession().post?.organisationId === organisationId
-  const asked = useOperation(listTransfers, { params: { organisationId } })
+  const request = useOperation(listTransfers, { params: { organisationId } })
   const columns = useColumns()
   // A case stays open beside the list when it has ended and left it.
   const [places] = useState(() => new Map<string, string>())
-  for (const { caseId, at } of asked.data?.items ?? []) places.set(caseId, at)
+  for (const { caseId, at } of request.data?.items ?? []) places.set(caseId, at)
   // A member's transfer begins at their branch, also where a committee writes it down.
   const kinds = isOwn ? ofCommittee.filter((code) => begins({ code })) : kind.endsWith('BRANCH') ? (['transfer'] as const) : []
   return (
     <ListPage
       label={t('transfers.title')}
-      asked={asked}
+      asked={request}
       empty={t('transfers.none')}
       columns={columns}
       idOf={({ caseId }) => caseId}
-      totals={asked.data && t('transfers.totals', asked.data)}
+      totals={request.data && t('transfers.totals', request.data)}
       renderActs={(open) => (
         <>
           {kinds.map((code) => (
@@ -55,7 +55,7 @@ export function TransfersPage({ organisation: { id: organisationId, kind } }: { 
       beside={{
         case(caseId) {
           const at = places.get(caseId) ?? organisationId
-          const file = asked.data?.items.find((row) => row.caseId === caseId)?.file
+          const file = request.data?.items.find((row) => row.caseId === caseId)?.file
           return {
             title: t('transfers.one'),
             body: (
@@ -87,7 +87,7 @@ export function TransfersPage({ organisation: { id: organisationId, kind } }: { 
 
 function useColumns(): Column<Row>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const day = (value: string | null) => (value === null ? '—' : showDay(value, language))
   return [
@@ -98,10 +98,10 @@ function useColumns(): Column<Row>[] {
       title: t('transfers.stands'),
       cell: ({ stateWords, waitsAt, stuck }) => (
         <>
-          {say(stateWords)} <span className="quiet">{waitsAt}</span>
+          {localize(stateWords)} <span className="quiet">{waitsAt}</span>
           {stuck !== null && (
             <div>
-              <Mark tone="late">{t('transfers.stuck')}</Mark> {say(stuck)}
+              <StatusBadge tone="late">{t('transfers.stuck')}</StatusBadge> {localize(stuck)}
             </div>
           )}
         </>
@@ -123,7 +123,7 @@ function SignedFile({ file, ...params }: { organisationId: string; caseId: strin
         </Button>
       </div>
       <p className="quiet">{t('transfers.fileNote')}</p>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </div>
   )
 }
@@ -144,7 +144,7 @@ function Import({ organisationId, onTaken }: { organisationId: string; onTaken: 
         <label htmlFor={id}>{t('transfers.choose')}</label>
         <input id={id} type="file" disabled={busy} accept=".jws,.txt" onChange={({ target }) => void send(target).catch(() => {})} />
       </div>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </div>
   )
 }

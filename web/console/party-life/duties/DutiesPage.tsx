@@ -3,11 +3,11 @@ import type { ReactNode } from 'react'
 import { dutyStates, listDuties, summariseDuties } from '#contract/party-life/duties'
 import { useT } from '../../../shared/i18n.ts'
 import { periodInYear } from '../../../shared/period.ts'
-import { useOperation, usePages } from '../../../shared/query.ts'
+import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useRuleName } from '../../../shared/party-life/duties/ruleName.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useAddress } from '../../ui/address.ts'
-import { Beside } from '../../ui/list/SplitView.tsx'
+import { SplitView } from '../../ui/list/SplitView.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
@@ -31,7 +31,7 @@ export function DutiesPage({ organisation }: { organisation: Organisation }) {
     </Button>
   )
   if (!helping) return <Duties organisation={organisation} other={other} />
-  return <Beside list={<ToHelp organisationId={organisation.id} other={other} />} record={null} onClose={() => {}} />
+  return <SplitView list={<ToHelp organisationId={organisation.id} other={other} />} record={null} onClose={() => {}} />
 }
 
 function Duties({ organisation, other }: { organisation: Organisation; other: ReactNode }) {
@@ -74,14 +74,14 @@ function Duties({ organisation, other }: { organisation: Organisation; other: Re
     until: { type: 'day', label: t('console.until') },
   })
   const { rule: ruleId, ...chosen } = filters.chosen
-  const asked = usePages(listDuties, { params, query: { ...chosen, ruleId, limit: 100 } })
-  const rows = asked.data?.items.filter((row) => chosen.state !== undefined || row.state !== 'NOT_APPLICABLE')
+  const request = usePagedOperation(listDuties, { params, query: { ...chosen, ruleId, limit: 100 } })
+  const rows = request.data?.items.filter((row) => chosen.state !== undefined || row.state !== 'NOT_APPLICABLE')
   const columns = useDutyColumns(chosen.reach === 'below')
   return (
     <ListPage
       label={t('console.page.duties')}
       above={
-        <Answer asked={summary}>
+        <QueryBoundary asked={summary}>
           {({ items }) => (
             <Summary
               items={items}
@@ -89,10 +89,10 @@ function Duties({ organisation, other }: { organisation: Organisation; other: Re
               onChoose={(next) => filters.address.set({ ...nothingChosen, view: 'all', reach: undefined, ...next })}
             />
           )}
-        </Answer>
+        </QueryBoundary>
       }
       filters={filters}
-      asked={{ ...asked, data: rows && { items: rows } }}
+      asked={{ ...request, data: rows && { items: rows } }}
       empty={t(filters.narrowed ? 'console.duties.noneFound' : 'console.duties.empty')}
       columns={columns}
       idOf={keyOf}

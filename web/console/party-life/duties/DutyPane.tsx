@@ -2,28 +2,28 @@ import { Link } from 'wouter'
 import { dutyStates } from '#contract/party-life/duties'
 import { getGathering } from '#contract/party-life/meetings'
 import { showDay, showMoment } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { pathTo, pathToGathering } from '../../ui/address.ts'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { Facts } from '../../ui/list/Facts.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { Rule } from '../../ui/list/Why.tsx'
 import { type Duty, dutyTones } from './columns.tsx'
 
 /** One duty: its sentence, the gatherings that count for it, and the rule behind it with its article. */
 export function DutyPane({ duty, selectedId }: { duty: Duty; selectedId: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
-  const may = useMay()
+  const may = usePermission()
   const open = duty.state === 'UPCOMING' || duty.state === 'DUE_SOON' || duty.state === 'MISSED'
   return (
     <>
       <p>
-        <Mark tone={dutyTones[duty.state]}>{t(dutyStates.words[duty.state])}</Mark>
+        <StatusBadge tone={dutyTones[duty.state]}>{t(dutyStates.words[duty.state])}</StatusBadge>
       </p>
-      <p>{say(duty.why)}</p>
+      <p>{localize(duty.why)}</p>
       <Facts
         facts={[
           [

@@ -2,15 +2,15 @@ import type { z } from 'zod'
 import type { listToHelp } from '#contract/party-life/duties'
 import { useT } from '../../../shared/i18n.ts'
 import { usePhoneOf } from '../../../shared/directory/members/phoneOf.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { FormError } from '../../ui/field/Field.tsx'
+import { usePermission } from '../../ui/permissions.ts'
 
 export type Helped = z.output<typeof listToHelp.returns>['items'][number]
 
 /** The secretary to ring. */
 export function Ring({ secretary: { organisationId, organisationName, memberId, name } }: { secretary: NonNullable<Helped['secretary']> }) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   const { phone, look, busy, problem } = usePhoneOf(organisationId, memberId, t('console.duties.ringPurpose'))
   return (
     <span>
@@ -22,7 +22,7 @@ export function Ring({ secretary: { organisationId, organisationName, memberId, 
       )}
       {phone === null && t('console.duties.noNumber')}
       {typeof phone === 'string' && <a href={`tel:${phone}`}>{phone}</a>}
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </span>
   )
 }

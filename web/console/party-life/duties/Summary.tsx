@@ -3,7 +3,7 @@ import { dutyStates, type summariseDuties } from '#contract/party-life/duties'
 import { useT } from '../../../shared/i18n.ts'
 import { periodInYear } from '../../../shared/period.ts'
 import { useRuleName } from '../../../shared/party-life/duties/ruleName.ts'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { dutyTones } from './columns.tsx'
 
 interface SummaryProps {
@@ -33,7 +33,7 @@ export function Summary({ items, chosen, onChoose }: SummaryProps) {
             <th scope="col">{t('console.duties.period')}</th>
             {states.map((each) => (
               <th scope="col" key={each} data-number="">
-                <Mark tone={dutyTones[each]}>{t(dutyStates.words[each])}</Mark>
+                <StatusBadge tone={dutyTones[each]}>{t(dutyStates.words[each])}</StatusBadge>
               </th>
             ))}
           </tr>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { listToHelp } from '#contract/party-life/duties'
 import { useT } from '../../../shared/i18n.ts'
-import { usePages } from '../../../shared/query.ts'
+import { usePagedOperation } from '../../../shared/query.ts'
 import { Listing } from '../../ui/list/Listing.tsx'
 import { Tools } from '../../ui/list/ListPage.tsx'
 import { type HelpRow, useHelpColumns } from './columns.tsx'
@@ -10,16 +10,16 @@ import { type HelpRow, useHelpColumns } from './columns.tsx'
 export function ToHelp({ organisationId, other }: { organisationId: string; other: ReactNode }) {
   const t = useT()
   const columns = useHelpColumns()
-  const asked = usePages(listToHelp, { params: { organisationId }, query: { limit: 50 } })
-  const items = asked.data?.items.flatMap((organisation): HelpRow[] =>
+  const request = usePagedOperation(listToHelp, { params: { organisationId }, query: { limit: 50 } })
+  const items = request.data?.items.flatMap((organisation): HelpRow[] =>
     organisation.items.map((item, n) => ({ ...item, organisation, first: n === 0 })),
   )
   return (
     <>
-      <Tools asked={asked} acts={other} />
+      <Tools asked={request} acts={other} />
       <p className="note">{t('console.duties.toHelpNote')}</p>
       <Listing
-        asked={{ ...asked, data: items && { items } }}
+        asked={{ ...request, data: items && { items } }}
         empty={t('console.duties.nobodyToHelp')}
         label={t('console.duties.toHelp')}
         idOf={(row) => `${row.organisation.organisationId}~${row.ruleId}~${row.period}`}

@@ -1,11 +1,11 @@
 import { Link } from 'wouter'
 import type { z } from 'zod'
 import { type Duty as Shape, dutyStates } from '#contract/party-life/duties'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { periodInYear } from '../../../shared/period.ts'
 import { dutyName, useRuleName } from '../../../shared/party-life/duties/ruleName.ts'
 import { pathTo } from '../../ui/address.ts'
-import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/Rows.tsx'
 import { type Helped, Ring } from './Ring.tsx'
 
@@ -23,7 +23,7 @@ export const dutyTones: Record<Duty['state'], Tone> = {
 
 export function useDutyColumns(named: boolean): Column<Duty>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const nameOf = useRuleName()
   const columns: (Column<Duty> | false)[] = [
     named && { key: 'organisation', title: t('console.duties.organisation'), cell: (row) => <b>{row.organisationName}</b> },
@@ -36,11 +36,11 @@ export function useDutyColumns(named: boolean): Column<Duty>[] {
     {
       key: 'state',
       title: t('console.duties.state'),
-      cell: (row) => <Mark tone={dutyTones[row.state]}>{t(dutyStates.words[row.state])}</Mark>,
+      cell: (row) => <StatusBadge tone={dutyTones[row.state]}>{t(dutyStates.words[row.state])}</StatusBadge>,
     },
     // Beside other branches a count would be a comparison; it stands in the record.
     !named && { key: 'done', title: t('console.duties.done'), cell: (row) => `${row.done} / ${row.required}`, number: true },
-    { key: 'why', title: t('console.duties.sentence'), cell: (row) => <span className="quiet">{say(row.why)}</span>, spare: true },
+    { key: 'why', title: t('console.duties.sentence'), cell: (row) => <span className="quiet">{localize(row.why)}</span>, spare: true },
   ]
   return columns.filter((column) => column !== false)
 }
@@ -54,7 +54,7 @@ export type HelpRow = Helped['items'][number] & {
 /** What is missing and what help would do. Nothing to count, nothing to sort by. */
 export function useHelpColumns(): Column<HelpRow>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const columns: Column<HelpRow>[] = [
     {
       key: 'organisation',
@@ -82,7 +82,7 @@ export function useHelpColumns(): Column<HelpRow>[] {
       title: t('console.duties.period'),
       cell: ({ period }) => (period === '-' ? t('console.duties.standing') : periodInYear(period, t)),
     },
-    { key: 'help', title: t('console.duties.help'), cell: ({ help }) => say(help) },
+    { key: 'help', title: t('console.duties.help'), cell: ({ help }) => localize(help) },
     {
       key: 'ring',
       title: t('console.duties.ring'),

@@ -9,12 +9,12 @@ import { useT } from '../../../shared/i18n.ts'
 import { platformOrigin } from '../../../shared/origin.ts'
 import { useAction } from '../../../shared/query.ts'
 import { DayField } from '../../ui/field/DayField.tsx'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
 import { useFirst } from '../../ui/field/first.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { useAddress } from '../../ui/address.ts'
 import { useUndo } from '../../ui/undo.tsx'
-import { Beside } from '../../ui/list/SplitView.tsx'
+import { SplitView } from '../../ui/list/SplitView.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { RegistrationPane } from './RegistrationPane.tsx'
 import type { Registration } from './words.ts'
@@ -38,7 +38,7 @@ export function Arrivals({ organisation }: { organisation: Organisation }) {
           title: t('console.floating.record'),
           body: <RegistrationPane organisation={organisation} registrationId={openId} side="IN" onGone={close} />,
         }
-  return <Beside list={list} record={record} onClose={close} />
+  return <SplitView list={list} record={record} onClose={close} />
 }
 
 /** What a scanner types while an input method is on comes out full width. */
@@ -97,7 +97,7 @@ function TakeIn({ organisation, onTaken }: { organisation: Organisation; onTaken
         <Field label={t('console.floating.arrive.on')} wrong={problem?.of('body.on')}>
           <DayField value={on} onDay={setOn} />
         </Field>
-        <Refusal problem={problem} except={['body.']} />
+        <FormError problem={problem} except={['body.']} />
         <div className="buttons">
           <Button type="primary" htmlType="submit" loading={busy} disabled={plain(presented) === '' || on === null}>
             {t('console.floating.arrive.do')}

@@ -1,5 +1,5 @@
 /** Filters with how many stand behind each; one may be pressed, and pressed again it is taken away. */
-import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 
 interface ChipsProps<Key extends string> {
   label: string
@@ -24,9 +24,9 @@ export function Chips<Key extends string>({ label, chosen, chips, onChoose }: Ch
           aria-pressed={key === chosen}
           onClick={() => onChoose(key === chosen ? undefined : key)}
         >
-          <Mark tone={tone}>
+          <StatusBadge tone={tone}>
             {name} <b>{count}</b>
-          </Mark>
+          </StatusBadge>
         </button>
       ))}
     </div>

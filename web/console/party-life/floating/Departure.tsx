@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { floatReasons, getRegistration, putRegistration } from '#contract/party-life/floating'
 import { departureAdvice } from '#rules'
 import { call } from '../../../shared/client.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
@@ -132,12 +132,12 @@ export function Departure({ organisationId, registrationId, before, onDone }: De
 function Advised(departure: { outOn: string; expectedBackOn: string | null; fixed: boolean }) {
   const { post } = useSession()
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { advice, sentence, ruleId } = departureAdvice(departure, post?.county ?? '')
   return (
     <section className="inset" aria-label={t('console.floating.advice')} aria-live="polite">
       <h3>{t(`console.floating.adviceTo.${advice}`)}</h3>
-      <p>{say(sentence)}</p>
+      <p>{localize(sentence)}</p>
       <Why ruleId={ruleId} />
     </section>
   )

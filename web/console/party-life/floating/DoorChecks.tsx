@@ -3,12 +3,12 @@ import { Button } from 'antd'
 import type { z } from 'zod'
 import { type DoorCheck as Shape, listDoorChecks } from '#contract/party-life/passes'
 import { showMoment } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
-import { usePages } from '../../../shared/query.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import { usePagedOperation } from '../../../shared/query.ts'
 import { useAddress } from '../../ui/address.ts'
 import { Facts } from '../../ui/list/Facts.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/Rows.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
@@ -19,13 +19,13 @@ export function DoorChecks({ organisation }: { organisation: Organisation }) {
   const address = useAddress()
   const gatheringId = address.get('gathering')
   const query = { ...(gatheringId ? { gatheringId } : {}), limit: 100 }
-  const asked = usePages(listDoorChecks, { params: { organisationId: organisation.id }, query })
+  const request = usePagedOperation(listDoorChecks, { params: { organisationId: organisation.id }, query })
   const columns = useDoorColumns()
   return (
     <ListPage
       label={t('console.floating.section.door')}
       note={t('console.floating.door.note')}
-      asked={asked}
+      asked={request}
       empty={t('console.floating.door.none')}
       columns={columns}
       idOf={(row) => row.id}
@@ -36,7 +36,7 @@ export function DoorChecks({ organisation }: { organisation: Organisation }) {
       }
       beside={{
         id: (openId) => {
-          const check = asked.data?.items.find(({ id }) => id === openId)
+          const check = request.data?.items.find(({ id }) => id === openId)
           return check && { title: t('console.floating.door.record'), body: <DoorPane check={check} /> }
         },
       }}
@@ -46,12 +46,16 @@ export function DoorChecks({ organisation }: { organisation: Organisation }) {
 
 function Admitted({ admitted }: { admitted: boolean }) {
   const t = useT()
-  return <Mark tone={admitted ? 'ok' : 'wait'}>{t(admitted ? 'console.floating.door.admitted' : 'console.floating.door.notAdmitted')}</Mark>
+  return (
+    <StatusBadge tone={admitted ? 'ok' : 'wait'}>
+      {t(admitted ? 'console.floating.door.admitted' : 'console.floating.door.notAdmitted')}
+    </StatusBadge>
+  )
 }
 
 function useDoorColumns(): Column<DoorCheck>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   return [
     { key: 'at', title: t('console.floating.door.at'), cell: (row) => showMoment(row.at, language) },
@@ -66,7 +70,7 @@ function useDoorColumns(): Column<DoorCheck>[] {
       ),
     },
     { key: 'admitted', title: t('console.floating.door.decision'), cell: (row) => <Admitted admitted={row.admitted} /> },
-    { key: 'outcome', title: t('console.floating.door.outcome'), cell: (row) => say(row.sentence) },
+    { key: 'outcome', title: t('console.floating.door.outcome'), cell: (row) => localize(row.sentence) },
     { key: 'branch', title: t('console.floating.homeBranch'), cell: (row) => row.branch || '—', spare: true },
     { key: 'note', title: t('console.floating.note'), cell: (row) => row.note || '—', spare: true },
     { key: 'by', title: t('console.floating.door.by'), cell: (row) => row.byName, spare: true },
@@ -75,14 +79,14 @@ function useDoorColumns(): Column<DoorCheck>[] {
 
 function DoorPane({ check }: { check: DoorCheck }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   return (
     <>
       <p className="member-name">
         <b>{check.name || '—'}</b> <Admitted admitted={check.admitted} />
       </p>
-      <p>{say(check.sentence)}</p>
+      <p>{localize(check.sentence)}</p>
       {check.elsewhere && (
         <section className="card late-edge" aria-label={t('console.floating.door.elsewhereShort')}>
           <p>

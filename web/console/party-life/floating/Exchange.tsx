@@ -2,14 +2,14 @@
 import { useId, useRef, useState } from 'react'
 import { importExchange } from '#contract/party-life/passes'
 import type { ReturnsOf } from '#contract/operation'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 
 export function Exchange({ organisationId }: { organisationId: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const id = useId()
   const input = useRef<HTMLInputElement>(null)
   const { run, busy, problem } = useAction(importExchange)
@@ -41,7 +41,7 @@ export function Exchange({ organisationId }: { organisationId: string }) {
           onChange={(event) => void open(event.target.files?.[0]).catch(() => {})}
         />
       </div>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
       <div role="status" className="stack">
         {busy && <p>{t('console.floating.exchange.reading', { name })}</p>}
         {result !== null && (
@@ -50,12 +50,12 @@ export function Exchange({ organisationId }: { organisationId: string }) {
               <b>{t('console.floating.exchange.from', { from: result.from })}</b>
             </p>
             <p>
-              <Mark tone="ok">{t('console.floating.exchange.added', { count: result.added })}</Mark>
+              <StatusBadge tone="ok">{t('console.floating.exchange.added', { count: result.added })}</StatusBadge>
             </p>
             {result.repeated > 0 && <p>{t('console.floating.exchange.repeated', { count: result.repeated })}</p>}
             {result.left.map(({ why, n }) => (
               <p key={why.zh}>
-                <Mark tone="wait">{t('console.floating.exchange.left', { count: n })}</Mark> {say(why)}
+                <StatusBadge tone="wait">{t('console.floating.exchange.left', { count: n })}</StatusBadge> {localize(why)}
               </p>
             ))}
           </>

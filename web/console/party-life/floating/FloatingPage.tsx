@@ -5,7 +5,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { Empty, Loading } from '../../../shared/states.tsx'
 import { pathTo } from '../../ui/address.ts'
 import { Links } from '../../ui/Links.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { Missing } from '../../ui/Missing.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { needs, pathToSection, type Section, sections } from './sections.ts'
@@ -27,7 +27,7 @@ const Ledger = lazy(async () => ({ default: (await import('./Ledger.tsx')).Ledge
 
 export function FloatingPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   const [, inside] = useRoute('/o/:id/floating/*?')
   const [inLedger, ofLedger] = useRoute('/o/:id/floating/ledger/:registrationId')
   if (!may('read:floating')) return <Empty text={t('console.floating.notForPost')} />

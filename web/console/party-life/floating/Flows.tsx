@@ -9,7 +9,7 @@ import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { isInProvince, type Region, useRegion } from '../../../shared/installation.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Empty, Loading } from '../../../shared/states.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { pathTo, useAddress } from '../../ui/address.ts'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
@@ -24,7 +24,7 @@ export function Flows({ organisation }: { organisation: Organisation }) {
   const region = useRegion()
   const first = firstSide(organisation)
   const side = sides.find((each) => each === address.get('side')) ?? first
-  const asked = useOperation(listFlows, { params: { organisationId: organisation.id }, query: { side } })
+  const request = useOperation(listFlows, { params: { organisationId: organisation.id }, query: { side } })
   return (
     <div className="page stack">
       <div className="toolbar">
@@ -39,7 +39,7 @@ export function Flows({ organisation }: { organisation: Organisation }) {
           <Button icon={<PrinterOutlined aria-hidden />} aria-label={t('console.print')} onClick={() => print()} />
         </span>
       </div>
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items, total, asOf }) =>
           items.length === 0 ? (
             <Empty text={t(`console.floating.flows.empty.${side}`)} />
@@ -49,7 +49,7 @@ export function Flows({ organisation }: { organisation: Organisation }) {
             <Picture region={region} organisation={organisation} side={side} flows={items} total={total} asOf={asOf} />
           )
         }
-      </Answer>
+      </QueryBoundary>
     </div>
   )
 }

@@ -4,13 +4,13 @@ import type { z } from 'zod'
 import { segmentKinds } from '#contract/party-life/meetings'
 import { getHomecoming } from '#contract/party-life/participations'
 import { showDay } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { isInProvince } from '../../../shared/installation.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { pathTo } from '../../ui/address.ts'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 import { isBranch, type Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { pathToRegistration } from './sections.ts'
@@ -21,23 +21,23 @@ type Person = Season['people'][number]
 
 export function Homecoming({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
-  const may = useMay()
+  const may = usePermission()
   const [, go] = useLocation()
   const plans = may('write:gathering') && isBranch(organisation)
-  const asked = useOperation(getHomecoming, { params: { organisationId: organisation.id } })
+  const request = useOperation(getHomecoming, { params: { organisationId: organisation.id } })
   const columns = usePeopleColumns()
   return (
     <div className="page">
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {(season) => (
           <div className="columns">
             <section className="card" aria-labelledby="season">
               <h3 id="season">
                 {t('console.floating.home.title', { from: showDay(season.from, language), until: showDay(season.until, language) })}
               </h3>
-              <p>{say(season.sentence)}</p>
+              <p>{localize(season.sentence)}</p>
               <h4>{t('console.floating.home.proposals')}</h4>
               {season.proposals.length === 0 && <p className="quiet">{t('console.floating.home.noProposals')}</p>}
               <ul className="lined">
@@ -68,7 +68,7 @@ export function Homecoming({ organisation }: { organisation: Organisation }) {
             </section>
           </div>
         )}
-      </Answer>
+      </QueryBoundary>
     </div>
   )
 }
@@ -82,14 +82,14 @@ interface ProposalProps {
 
 function Proposal({ organisation, proposal, plans }: ProposalProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const { kind, title, day } = proposal
-  const filled = new URLSearchParams({ day, kind, title: say(title) }).toString()
+  const filled = new URLSearchParams({ day, kind, title: localize(title) }).toString()
   return (
     <li>
       <p>
-        <b>{say(title)}</b>
+        <b>{localize(title)}</b>
       </p>
       <p className="quiet">
         {t(segmentKinds.words[kind])} · {showDay(day, language)}
@@ -98,7 +98,7 @@ function Proposal({ organisation, proposal, plans }: ProposalProps) {
         <Link
           className="button outline"
           href={`${pathTo(organisation.id, 'gatherings')}/${organisation.id}/new?${filled}`}
-          aria-label={t('console.floating.home.planNamed', { title: say(title) })}
+          aria-label={t('console.floating.home.planNamed', { title: localize(title) })}
         >
           {t('console.floating.home.plan')}
         </Link>

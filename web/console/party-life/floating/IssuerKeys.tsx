@@ -13,11 +13,11 @@ import { newIdFor, useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { MomentField } from '../../ui/field/MomentField.tsx'
 import { useToday } from '../../ui/field/today.ts'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { useUndo } from '../../ui/undo.tsx'
 import { Facts } from '../../ui/list/Facts.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/Rows.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { isIssuer } from './sections.ts'
@@ -26,17 +26,17 @@ type TrustedKey = z.output<typeof Shape>
 
 export function IssuerKeys({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const may = useMay()
-  const asked = useOperation(listTrustedKeys, { params: { organisationId: organisation.id } })
+  const may = usePermission()
+  const request = useOperation(listTrustedKeys, { params: { organisationId: organisation.id } })
   const columns = useKeyColumns(organisation.children > 0)
-  const keys = asked.data?.items
+  const keys = request.data?.items
   const certifies = may('certify:issuer')
   const issuer = isIssuer(organisation)
   return (
     <ListPage
       label={t('console.floating.section.keys')}
       note={t('console.floating.keys.note')}
-      asked={asked}
+      asked={request}
       empty={t(certifies ? 'console.floating.keys.none' : 'console.floating.keys.noneHere')}
       columns={columns}
       idOf={(row) => row.kid}
@@ -85,9 +85,9 @@ function useKeyColumns(named: boolean): Column<TrustedKey>[] {
 function KeyState({ issuerKey: { withdrawnAt, validUntil } }: { issuerKey: TrustedKey }) {
   const t = useT()
   const today = useToday()
-  if (withdrawnAt !== null) return <Mark tone="bad">{t('console.floating.keys.withdrawn')}</Mark>
-  if (validUntil !== null && validUntil < today) return <Mark tone="calm">{t('console.floating.keys.ended')}</Mark>
-  return <Mark tone="ok">{t('console.floating.keys.good')}</Mark>
+  if (withdrawnAt !== null) return <StatusBadge tone="bad">{t('console.floating.keys.withdrawn')}</StatusBadge>
+  if (validUntil !== null && validUntil < today) return <StatusBadge tone="calm">{t('console.floating.keys.ended')}</StatusBadge>
+  return <StatusBadge tone="ok">{t('console.floating.keys.good')}</StatusBadge>
 }
 
 /** A new key signs from now on; what the one before signed stays good until it ends. */
@@ -136,7 +136,7 @@ function Whose({ issuerKey: { name, purpose } }: { issuerKey: TrustedKey }) {
     name
   ) : (
     <>
-      {name} <Mark tone="calm">{t(`console.floating.keys.purpose.${purpose}`)}</Mark>
+      {name} <StatusBadge tone="calm">{t(`console.floating.keys.purpose.${purpose}`)}</StatusBadge>
     </>
   )
 }

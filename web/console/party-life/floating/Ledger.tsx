@@ -6,17 +6,17 @@ import type { z } from 'zod'
 import { getRegistration } from '#contract/party-life/floating'
 import { type Credit as CreditShape, getLedger, putOpinion, type YearLedger } from '#contract/party-life/participations'
 import { showDay, showMoment } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { periodInYear } from '../../../shared/period.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Choice } from '../../ui/field/Choice.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { useToday } from '../../ui/field/today.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useAddress } from '../../ui/address.ts'
 import { useUndo } from '../../ui/undo.tsx'
-import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 import { Why } from '../../ui/list/Why.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
@@ -44,7 +44,7 @@ export function Ledger({ organisation, registrationId }: { organisation: Organis
   const firstYear = Number((registration.data?.outOn ?? thisYear).slice(0, 4))
   const years = Array.from({ length: Math.max(1, Number(thisYear) - firstYear + 1) }, (_, n) => String(Number(thisYear) - n))
   const year = years.find((each) => each === address.get('year')) ?? thisYear
-  const asked = useOperation(getLedger, { params: { ...params, year } })
+  const request = useOperation(getLedger, { params: { ...params, year } })
   return (
     <div className="page stack">
       <Link className="back" href={pathToRegistration(organisation.id, side, registrationId)}>
@@ -64,7 +64,7 @@ export function Ledger({ organisation, registrationId }: { organisation: Organis
           </Button>
         </span>
       </div>
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {(ledger) => (
           <Whole
             key={ledger.year}
@@ -74,7 +74,7 @@ export function Ledger({ organisation, registrationId }: { organisation: Organis
             isHost={registration.data?.may.includes('ASSIGN') ?? false}
           />
         )}
-      </Answer>
+      </QueryBoundary>
     </div>
   )
 }
@@ -88,7 +88,7 @@ interface WholeProps {
 
 function Whole({ organisationId, registrationId, ledger, isHost }: WholeProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const ofCredits = useCreditColumns()
   const ofParts = useParticipationColumns()
@@ -96,7 +96,7 @@ function Whole({ organisationId, registrationId, ledger, isHost }: WholeProps) {
     <article className="sheet card">
       <h3>{t('console.floating.ledger.title', { name: ledger.name, year: ledger.year })}</h3>
       <p className="quiet">{t('console.floating.ledger.between', { home: ledger.homeName, host: ledger.hostName || '—' })}</p>
-      <p>{say(ledger.dues)}</p>
+      <p>{localize(ledger.dues)}</p>
       <section aria-labelledby="credits">
         <h4 id="credits">{t('console.floating.ledger.credits')}</h4>
         {ledger.credits.length === 0 ? (
@@ -154,7 +154,7 @@ function Whole({ organisationId, registrationId, ledger, isHost }: WholeProps) {
 
 function useCreditColumns(): Column<Credit>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   return [
     {
       key: 'period',
@@ -164,9 +164,9 @@ function useCreditColumns(): Column<Credit>[] {
     {
       key: 'state',
       title: t('console.floating.state'),
-      cell: ({ credit }) => <Mark tone={creditTones[credit]}>{t(`console.floating.ledger.credit.${credit}`)}</Mark>,
+      cell: ({ credit }) => <StatusBadge tone={creditTones[credit]}>{t(`console.floating.ledger.credit.${credit}`)}</StatusBadge>,
     },
-    { key: 'because', title: t('console.floating.ledger.because'), cell: ({ sentence }) => say(sentence) },
+    { key: 'because', title: t('console.floating.ledger.because'), cell: ({ sentence }) => localize(sentence) },
   ]
 }
 

@@ -7,7 +7,7 @@ import { callForFile } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useFile } from '../../../shared/download.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import type { Registration } from './words.ts'
 
 interface PapersProps {
@@ -49,7 +49,7 @@ export function Papers({ organisationId, registration }: PapersProps) {
         ))}
       {problem && (
         <li>
-          <Refusal problem={problem} />
+          <FormError problem={problem} />
         </li>
       )}
     </>

@@ -14,12 +14,12 @@ import { useAction, useOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { useToday } from '../../ui/field/today.ts'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { useUndo } from '../../ui/undo.tsx'
 import { Facts } from '../../ui/list/Facts.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/Rows.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
@@ -45,7 +45,7 @@ export function Participations({ organisation }: { organisation: Organisation })
     disputed: { type: 'yes', is: 'true', label: t('console.floating.took.disputed') },
   })
   const { year, disputed } = filters.chosen
-  const asked = useOperation(listParticipations, {
+  const request = useOperation(listParticipations, {
     params: { organisationId: organisation.id },
     query: { ...(year ? { year } : {}), ...(disputed ? { disputed } : {}) },
   })
@@ -54,13 +54,13 @@ export function Participations({ organisation }: { organisation: Organisation })
     <ListPage
       label={t('console.floating.section.participations')}
       filters={filters}
-      asked={asked}
+      asked={request}
       empty={t(disputed ? 'console.floating.took.noneDisputed' : year ? 'console.floating.took.noneInYear' : 'console.floating.took.none')}
       columns={columns}
       idOf={(row) => row.id}
       beside={{
         id: (openId) => {
-          const open = asked.data?.items.find(({ id }) => id === openId)
+          const open = request.data?.items.find(({ id }) => id === openId)
           return (
             open && {
               title: t('console.floating.took.record'),
@@ -79,13 +79,13 @@ export function Participations({ organisation }: { organisation: Organisation })
 function DisputeMark({ dispute }: Pick<Participation, 'dispute'>) {
   const t = useT()
   if (dispute === null) return '—'
-  if (dispute.answer === null) return <Mark tone="late">{t('console.floating.took.open')}</Mark>
-  return <Mark tone="ok">{t(`console.floating.took.outcome.${dispute.answer.outcome}`)}</Mark>
+  if (dispute.answer === null) return <StatusBadge tone="late">{t('console.floating.took.open')}</StatusBadge>
+  return <StatusBadge tone="ok">{t(`console.floating.took.outcome.${dispute.answer.outcome}`)}</StatusBadge>
 }
 
 function AttendanceMark({ attendance }: Pick<Participation, 'attendance'>) {
   const t = useT()
-  return <Mark tone={attendanceTones[attendance]}>{t(participationStates.words[attendance])}</Mark>
+  return <StatusBadge tone={attendanceTones[attendance]}>{t(participationStates.words[attendance])}</StatusBadge>
 }
 
 /** With what it counts as, where its title does not say so already. */
@@ -116,7 +116,7 @@ export function useParticipationColumns(): Column<Participation>[] {
 function ParticipationPane({ organisation, participation }: { organisation: Organisation; participation: Participation }) {
   const t = useT()
   const language = useLanguage()
-  const may = useMay()
+  const may = usePermission()
   const { dispute, hostId, homeId } = participation
   const answers = may('write:floating') && hostId !== null && (hostId === organisation.id || homeId !== organisation.id)
   return (

@@ -3,7 +3,7 @@ import { passStates } from '#contract/party-life/floating'
 import { showDay } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { Facts } from '../../ui/list/Facts.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { passTones, type Registration } from './words.ts'
 
 export function PassPart({ registration: { pass, ownHand } }: { registration: Registration }) {
@@ -20,9 +20,9 @@ export function PassPart({ registration: { pass, ownHand } }: { registration: Re
           facts={[
             [
               t('console.floating.pass.state'),
-              <Mark key="state" tone={passTones[pass.state]}>
+              <StatusBadge key="state" tone={passTones[pass.state]}>
                 {t(passStates.words[pass.state])}
-              </Mark>,
+              </StatusBadge>,
             ],
             pass.reason !== '' && [t('console.floating.pass.reason'), pass.reason],
             [t('console.floating.pass.number'), <code key="number">{pass.number}</code>],

@@ -5,12 +5,12 @@ import { Link } from 'wouter'
 import { floatReasons, floatSides, getRegistration } from '#contract/party-life/floating'
 import { isAway } from '#rules'
 import { showDay, showMoment } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { usePermission } from '../../ui/permissions.ts'
 import { Facts } from '../../ui/list/Facts.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { Why } from '../../ui/list/Why.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { Departure } from './Departure.tsx'
@@ -31,9 +31,9 @@ interface RegistrationPaneProps {
 
 export function RegistrationPane({ organisation, registrationId, side, onGone }: RegistrationPaneProps) {
   const [changing, setChanging] = useState(false)
-  const asked = useOperation(getRegistration, { params: { organisationId: organisation.id, registrationId } })
+  const request = useOperation(getRegistration, { params: { organisationId: organisation.id, registrationId } })
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(registration) =>
         changing ? (
           <Departure
@@ -46,7 +46,7 @@ export function RegistrationPane({ organisation, registrationId, side, onGone }:
           <Whole organisation={organisation} registration={registration} side={side} onChange={() => setChanging(true)} onGone={onGone} />
         )
       }
-    </Answer>
+    </QueryBoundary>
   )
 }
 
@@ -60,8 +60,8 @@ interface WholeProps {
 
 function Whole({ organisation, registration, side, onChange, onGone }: WholeProps) {
   const t = useT()
-  const say = useSay()
-  const may = useMay()
+  const localize = useLocalize()
+  const may = usePermission()
   const language = useLanguage()
   const words = useFloatWords()
   const area = useAreaWord()
@@ -73,14 +73,14 @@ function Whole({ organisation, registration, side, onChange, onGone }: WholeProp
   return (
     <div className="stack">
       <p className="member-name">
-        <b>{registration.name}</b> <Mark tone={stateTones[registration.state]}>{words.state(registration.state)}</Mark>
+        <b>{registration.name}</b> <StatusBadge tone={stateTones[registration.state]}>{words.state(registration.state)}</StatusBadge>
       </p>
       {registration.toTry.length > 0 && (
         <section className="card late-edge" aria-label={t('console.floating.toTry')}>
           <h3>{t('console.floating.toTry')}</h3>
           <ul className="effects points">
             {registration.toTry.map(({ kind, sentence }) => (
-              <li key={kind}>{say(sentence)}</li>
+              <li key={kind}>{localize(sentence)}</li>
             ))}
           </ul>
         </section>
@@ -121,7 +121,7 @@ function Whole({ organisation, registration, side, onChange, onGone }: WholeProp
           <h3 id="float-advice">{t('console.floating.advice')}</h3>
           {registration.advice.map(({ ruleId, sentence }) => (
             <div key={ruleId}>
-              <p>{say(sentence)}</p>
+              <p>{localize(sentence)}</p>
               <Why ruleId={ruleId} />
             </div>
           ))}
@@ -167,7 +167,7 @@ function Whole({ organisation, registration, side, onChange, onGone }: WholeProp
 /** What is due until when, each with its article. */
 function Clocks({ registration: { clocks } }: { registration: Registration }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const words = useFloatWords()
   if (clocks.length === 0) return null
   return (
@@ -179,9 +179,9 @@ function Clocks({ registration: { clocks } }: { registration: Registration }) {
           return (
             <li key={clock.ruleId}>
               <p>
-                <b>{words.clock(clock.ruleId)}</b> <Mark tone={tone}>{text}</Mark>
+                <b>{words.clock(clock.ruleId)}</b> <StatusBadge tone={tone}>{text}</StatusBadge>
               </p>
-              <p className="quiet">{say(clock.sentence)}</p>
+              <p className="quiet">{localize(clock.sentence)}</p>
               <Why ruleId={clock.ruleId} />
             </li>
           )

@@ -6,11 +6,11 @@ import { getFloatingList } from '#contract/portal/papers'
 import { floatClockRules, floatStates } from '#rules'
 import { callForFile } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { usePages } from '../../../shared/query.ts'
+import { usePagedOperation } from '../../../shared/query.ts'
 import { useFile } from '../../../shared/download.ts'
 import { newIdFor } from '../../ui/field/draft.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { FormError } from '../../ui/field/Field.tsx'
+import { usePermission } from '../../ui/permissions.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { isBranch, type Organisation } from '../../directory/organisations/organisation/organisation.ts'
@@ -25,7 +25,7 @@ import { stateTones, useFloatWords } from './words.ts'
 
 export function Registrations({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   const words = useFloatWords()
   const organisationId = organisation.id
   const filters = useFilters({
@@ -55,8 +55,8 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
     ...(chosen.all ? { all: 'true' as const } : {}),
     limit: 100,
   }
-  const asked = usePages(listFloating, { params: { organisationId }, query })
-  const { counts, late } = asked.data?.pages[0] ?? {}
+  const request = usePagedOperation(listFloating, { params: { organisationId }, query })
+  const { counts, late } = request.data?.pages[0] ?? {}
   const excel = useFile((of: Side) => callForFile(getFloatingList, { params: { organisationId }, query: { side: of } }))
   const columns = useRegistrationColumns(side, organisation.children > 0)
   const filtered = q !== '' || state !== undefined || clock !== undefined || areaCode !== undefined
@@ -67,7 +67,7 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
     <ListPage
       label={t(`console.floating.listOf.${side}`)}
       filters={filters}
-      asked={asked}
+      asked={request}
       empty={t(`console.floating.${empty}`)}
       columns={columns}
       idOf={(row) => row.id}
@@ -104,7 +104,7 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
         exchange: () => ({ title: t('console.floating.exchange.title'), body: <Exchange organisationId={organisationId} /> }),
       }}
     >
-      <Refusal problem={excel.problem} />
+      <FormError problem={excel.problem} />
       <Chips
         label={t('console.floating.byState')}
         chosen={state}

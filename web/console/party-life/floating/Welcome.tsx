@@ -7,19 +7,19 @@ import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useUndo } from '../../ui/undo.tsx'
 import { Facts } from '../../ui/list/Facts.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
 type Place = z.output<typeof HostPlace>
 
 export function Welcome({ organisation }: { organisation: Organisation }) {
-  const asked = useOperation(listHosts, { query: { areaCode: organisation.county } })
+  const request = useOperation(listHosts, { query: { areaCode: organisation.county } })
   return (
     <div className="page">
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items }) => (
           <Published
             key={organisation.id}
@@ -27,7 +27,7 @@ export function Welcome({ organisation }: { organisation: Organisation }) {
             place={items.find(({ organisationId }) => organisationId === organisation.id)}
           />
         )}
-      </Answer>
+      </QueryBoundary>
     </div>
   )
 }
@@ -119,9 +119,9 @@ function Published({ organisation, place }: { organisation: Organisation; place:
         ) : (
           <>
             <p>
-              <Mark tone={kept.takesIn ? 'ok' : 'calm'}>
+              <StatusBadge tone={kept.takesIn ? 'ok' : 'calm'}>
                 {t(kept.takesIn ? 'console.floating.where.takes' : 'console.floating.where.takesNot')}
-              </Mark>
+              </StatusBadge>
             </p>
             <Facts
               facts={[

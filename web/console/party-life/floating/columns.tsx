@@ -1,7 +1,7 @@
 /** Columns of the two lists; what matters stands first and stays when there is little room. */
 import { passStates } from '#contract/party-life/floating'
 import { useT } from '../../../shared/i18n.ts'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/Rows.tsx'
 import type { Side } from './sections.ts'
 import { type Clock, passTones, type Row, stateTones, useAreaWord, useFloatWords } from './words.ts'
@@ -15,7 +15,11 @@ export function useRegistrationColumns(side: Side, named: boolean): Column<Row>[
   const home: Column<Row> = { key: 'home', title: t('console.floating.homeBranch'), cell: (row) => row.homeName }
   const columns: (Column<Row> | false)[] = [
     { key: 'name', title: t('console.floating.name'), cell: (row) => <b>{row.name}</b> },
-    { key: 'state', title: t('console.floating.state'), cell: (row) => <Mark tone={stateTones[row.state]}>{words.state(row.state)}</Mark> },
+    {
+      key: 'state',
+      title: t('console.floating.state'),
+      cell: (row) => <StatusBadge tone={stateTones[row.state]}>{words.state(row.state)}</StatusBadge>,
+    },
     {
       key: 'clock',
       title: t('console.floating.nearest'),
@@ -32,13 +36,14 @@ export function useRegistrationColumns(side: Side, named: boolean): Column<Row>[
     side === 'IN' && {
       key: 'branch',
       title: t('console.floating.inBranch'),
-      cell: (row) => row.branchName || <Mark tone="wait">{t('console.floating.toAssign')}</Mark>,
+      cell: (row) => row.branchName || <StatusBadge tone="wait">{t('console.floating.toAssign')}</StatusBadge>,
       spare: true,
     },
     {
       key: 'pass',
       title: t('console.floating.pass.title'),
-      cell: (row) => (row.passState === null ? '—' : <Mark tone={passTones[row.passState]}>{t(passStates.words[row.passState])}</Mark>),
+      cell: (row) =>
+        row.passState === null ? '—' : <StatusBadge tone={passTones[row.passState]}>{t(passStates.words[row.passState])}</StatusBadge>,
       spare: true,
     },
     side === 'OUT' && named && { ...home, spare: true },
@@ -52,8 +57,8 @@ function NearestClock({ clock }: { clock: Clock }) {
   const words = useFloatWords()
   const { text, tone } = words.when(clock)
   return (
-    <Mark tone={tone}>
+    <StatusBadge tone={tone}>
       {words.clock(clock.ruleId)} · {text}
-    </Mark>
+    </StatusBadge>
   )
 }

@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { Clock as ClockShape, passStates, Registration as WholeShape, RegistrationRow } from '#contract/party-life/floating'
 import { type FloatAction, type FloatState, floatStateWords, floatSteps, lookingFor } from '#rules'
 import { showDay } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { isInProvince, useRegion } from '../../../shared/installation.ts'
 import { placeOf } from '../../../shared/directory/maps/places.ts'
 import { useToday } from '../../ui/field/today.ts'
@@ -62,16 +62,16 @@ export function useAreaWord(): (areaCode: string, name: string) => string {
 
 export function useFloatWords() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const today = useToday()
   return {
-    state: (state: FloatState): string => alone(say(floatStateWords[state])),
-    step: (action: FloatAction): string => alone(say(floatSteps[action])),
+    state: (state: FloatState): string => alone(localize(floatStateWords[state])),
+    step: (action: FloatAction): string => alone(localize(floatSteps[action])),
     /** How somebody was reached or looked for. */
     how(kind: string): string {
       const way = lookingFor.find((each) => each.kind === kind)
-      return way === undefined ? (kind === 'TALK' ? t('console.floating.how.TALK') : kind) : alone(say(way))
+      return way === undefined ? (kind === 'TALK' ? t('console.floating.how.TALK') : kind) : alone(localize(way))
     },
     clock: (ruleId: string): string => t(`console.floating.clock.${ruleId}`),
     /** When a clock ends, in words: late by so many days, soon, or on which day. */

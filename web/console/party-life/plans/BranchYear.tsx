@@ -5,7 +5,7 @@ import { Link } from 'wouter'
 import { gatheringStates, segmentKinds } from '#contract/party-life/meetings'
 import { seriesDayInWords } from '#rules'
 import { showTime } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import {
   arrangeQuarter,
@@ -18,11 +18,11 @@ import {
   type YearOf,
 } from '../../../shared/party-life/plans/basis.ts'
 import { pathToGathering, useAddress } from '../../ui/address.ts'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { weeksOf } from '../../ui/field/days.ts'
 import { stateTones } from '../meetings/gatherings/rows.ts'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 
 const weekdays = [1, 2, 3, 4, 5, 6, 7] as const
 
@@ -60,8 +60,8 @@ export function BranchYear({ organisationId }: { organisationId: string }) {
 
 function Calendar({ of }: { of: YearOf }) {
   const t = useT()
-  const say = useSay()
-  const may = useMay()
+  const localize = useLocalize()
+  const may = usePermission()
   const { served, gatherings } = useMemo(() => arrangeQuarter(of), [of])
   const thisYear = of.year === of.today.slice(0, 4)
   return (
@@ -69,16 +69,16 @@ function Calendar({ of }: { of: YearOf }) {
       <p className="calendar-head">
         {of.basis.series.map((series) => (
           <span key={series.id}>
-            <b>{series.title}</b> {say(seriesDayInWords(series.on))} {series.start}
+            <b>{series.title}</b> {localize(seriesDayInWords(series.on))} {series.start}
           </span>
         ))}
         {of.basis.series.length === 0 && <span className="quiet">{t('console.year.noSeries')}</span>}
         {thisYear && (
           <span>
             {served === 0 ? (
-              <Mark tone="ok">{t('console.year.nothingMissing')}</Mark>
+              <StatusBadge tone="ok">{t('console.year.nothingMissing')}</StatusBadge>
             ) : (
-              <Mark tone="wait">{t('console.year.missing', { count: served, gatherings: gatherings.length })}</Mark>
+              <StatusBadge tone="wait">{t('console.year.missing', { count: served, gatherings: gatherings.length })}</StatusBadge>
             )}
           </span>
         )}
@@ -95,7 +95,7 @@ function Calendar({ of }: { of: YearOf }) {
 
 function Month({ of, month }: { of: YearOf; month: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const { rows, missing, kits, holidays } = monthIn(of, month)
   const about = new Map(of.calendar.filter(({ day }) => day.startsWith(month)).map((each) => [each.day, each]))
@@ -109,7 +109,7 @@ function Month({ of, month }: { of: YearOf; month: string }) {
     >
       <header>
         <h3>{t('console.year.month', { month: Number(month.slice(5)) })}</h3>
-        <span className="quiet">{holidays.map(say).join(' · ')}</span>
+        <span className="quiet">{holidays.map(localize).join(' · ')}</span>
       </header>
       <div className="year-days" aria-hidden="true">
         {weekdays.map((weekday) => (
@@ -143,9 +143,9 @@ function Month({ of, month }: { of: YearOf; month: string }) {
               <time>{t('console.year.day', { day: Number(dayOfRow(row).slice(8)), time: showTime(row.plannedStart, language) })}</time>
               <span>
                 <Link href={pathToGathering(of.organisationId, row)}>{row.title}</Link>
-                {clash !== undefined && <small className="late">{say(clash.sentence)}</small>}
+                {clash !== undefined && <small className="late">{localize(clash.sentence)}</small>}
               </span>
-              <Mark tone={stateTones[row.state]}>{t(gatheringStates.words[row.state])}</Mark>
+              <StatusBadge tone={stateTones[row.state]}>{t(gatheringStates.words[row.state])}</StatusBadge>
             </li>
           )
         })}
@@ -153,7 +153,7 @@ function Month({ of, month }: { of: YearOf; month: string }) {
           <li key={`${duty.ruleId}${duty.period}`}>
             <time />
             <span>{t(segmentKinds.words[duty.kind ?? 'THEME_DAY'])}</span>
-            <Mark tone="wait">{t('console.year.lacks')}</Mark>
+            <StatusBadge tone="wait">{t('console.year.lacks')}</StatusBadge>
           </li>
         ))}
         {kits.map((kit) => (

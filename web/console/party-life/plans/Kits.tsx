@@ -2,13 +2,13 @@ import { Button } from 'antd'
 import { listKits, withdrawKit } from '#contract/party-life/plans'
 import { showDay } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useAction, usePages } from '../../../shared/query.ts'
+import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import type { Kit } from '../../../shared/party-life/plans/basis.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { FormError } from '../../ui/field/Field.tsx'
+import { usePermission } from '../../ui/permissions.ts'
 import { Facts } from '../../ui/list/Facts.tsx'
 import { newIdFor } from '../../ui/field/draft.ts'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/Rows.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { KitForm } from './KitForm.tsx'
@@ -16,15 +16,15 @@ import { KitForm } from './KitForm.tsx'
 /** 主题党日包: what this organisation offers everything below it, by month. */
 export function Kits({ organisationId }: { organisationId: string }) {
   const t = useT()
-  const may = useMay()
-  const asked = usePages(listKits, { params: { organisationId }, query: { limit: 50 } })
-  const kits = asked.data?.items ?? []
+  const may = usePermission()
+  const request = usePagedOperation(listKits, { params: { organisationId }, query: { limit: 50 } })
+  const kits = request.data?.items ?? []
   const columns = useColumns()
   return (
     <ListPage
       label={t('console.kits.title')}
       note={t('console.kits.about')}
-      asked={asked}
+      asked={request}
       empty={t(may('publish:kit') ? 'console.kits.emptyPublisher' : 'console.kits.empty')}
       columns={columns}
       idOf={({ id }) => id}
@@ -58,7 +58,11 @@ function useColumns(): Column<Kit>[] {
       key: 'state',
       title: t('console.kits.state'),
       cell: ({ withdrawnAt }) =>
-        withdrawnAt === null ? <Mark tone="ok">{t('console.kits.offered')}</Mark> : <Mark tone="calm">{t('console.kits.withdrawn')}</Mark>,
+        withdrawnAt === null ? (
+          <StatusBadge tone="ok">{t('console.kits.offered')}</StatusBadge>
+        ) : (
+          <StatusBadge tone="calm">{t('console.kits.withdrawn')}</StatusBadge>
+        ),
     },
   ]
 }
@@ -66,7 +70,7 @@ function useColumns(): Column<Kit>[] {
 function Shown({ organisationId, kit, onEdit }: { organisationId: string; kit: Kit; onEdit: () => void }) {
   const t = useT()
   const language = useLanguage()
-  const may = useMay()
+  const may = usePermission()
   const leaving = useAction(withdrawKit)
   const params = { organisationId, kitId: kit.id }
   return (
@@ -89,7 +93,7 @@ function Shown({ organisationId, kit, onEdit }: { organisationId: string; kit: K
       <p className="prose">{kit.reading === '' ? '—' : kit.reading}</p>
       <h3>{t('console.kits.task')}</h3>
       <p className="prose">{kit.task === '' ? '—' : kit.task}</p>
-      <Refusal problem={leaving.problem} />
+      <FormError problem={leaving.problem} />
       {may('publish:kit') && kit.withdrawnAt === null && (
         <div className="buttons">
           <Button onClick={onEdit}>{t('console.kits.edit')}</Button>

@@ -4,7 +4,7 @@ import { useCallback, useEffect, useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { amendedFields, grades, openPapers } from '#contract/party-life/reviews'
 import { showDay } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 
@@ -17,7 +17,7 @@ interface LetterSheetProps {
 
 export function LetterSheet({ organisationId, year, memberId, onBack }: LetterSheetProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const { open, problem, letter } = useOpened(organisationId, year, memberId)
   const word = (text: string) => {
@@ -51,8 +51,8 @@ export function LetterSheet({ organisationId, year, memberId, onBack }: LetterSh
           </p>
           <h3>{t('console.reviews.letterOpinion')}</h3>
           <p className="prose">{letter.opinion}</p>
-          <p>{say(letter.peers)}</p>
-          <p>{say(letter.masses)}</p>
+          <p>{localize(letter.peers)}</p>
+          <p>{localize(letter.masses)}</p>
           {letter.amendments.map((amendment) => (
             <p key={amendment.id}>
               {t('console.reviews.letterAmended', {
@@ -63,7 +63,7 @@ export function LetterSheet({ organisationId, year, memberId, onBack }: LetterSh
               })}
             </p>
           ))}
-          <p className="quiet">{say(letter.noDecision)}</p>
+          <p className="quiet">{localize(letter.noDecision)}</p>
           <p className="letter-end">
             {letter.organisationName}
             <br />

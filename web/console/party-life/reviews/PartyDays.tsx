@@ -8,19 +8,19 @@ import { useAction, useOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { useToday } from '../../ui/field/today.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { usePermission } from '../../ui/permissions.ts'
 
 export function PartyDays({ organisationId }: { organisationId: string }) {
   const t = useT()
   const language = useLanguage()
-  const may = useMay()
+  const may = usePermission()
   const month = useToday().slice(0, 7)
-  const asked = useOperation(getPartyDays, { params: { organisationId }, query: { month } })
+  const request = useOperation(getPartyDays, { params: { organisationId }, query: { month } })
   return (
     <section aria-label={t('console.reviews.days')}>
       <h3>{t('console.reviews.days')}</h3>
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {({ birthdays, oaths }) => (
           <>
             {birthdays.length === 0 && <p className="quiet">{t('console.reviews.noDays')}</p>}
@@ -45,7 +45,7 @@ export function PartyDays({ organisationId }: { organisationId: string }) {
             )}
           </>
         )}
-      </Answer>
+      </QueryBoundary>
     </section>
   )
 }

@@ -5,8 +5,8 @@ import { grades, putTallies } from '#contract/party-life/reviews'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { Refusal } from '../../ui/field/Field.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { FormError } from '../../ui/field/Field.tsx'
+import { usePermission } from '../../ui/permissions.ts'
 import { useUndo } from '../../ui/undo.tsx'
 import { Rows } from '../../ui/list/Rows.tsx'
 import { useColumns } from './columns.tsx'
@@ -20,7 +20,7 @@ interface PeopleProps {
 
 export function People({ review, openId, onOpen }: PeopleProps) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   const [entering, setEntering] = useState(false)
   const tallies = review.may.includes('tally')
   const votes = may('write:review') && review.state !== 'PREPARING'
@@ -56,7 +56,7 @@ interface Entered {
 /** Numbers by keyboard alone: Tab goes on, Enter saves. */
 function Tallies({ review, onClose }: { review: Review; onClose: () => void }) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const { run, busy, problem } = useAction(putTallies)
   const [massVoters, setMassVoters] = useState(review.massVoters)
   const [entered, setEntered] = useState<Record<string, Entered>>(() =>
@@ -72,7 +72,7 @@ function Tallies({ review, onClose }: { review: Review; onClose: () => void }) {
   async function save() {
     const rows = people.map(({ memberId }) => ({ memberId, ...of(memberId) }))
     await run({ params: { organisationId, year }, body: { massVoters, rows } })
-    say(t('console.reviews.saved'))
+    toast(t('console.reviews.saved'))
     onClose()
   }
 
@@ -126,7 +126,7 @@ function Tallies({ review, onClose }: { review: Review; onClose: () => void }) {
             ))}
         </tbody>
       </table>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
       <div className="buttons">
         <Button htmlType="submit" type="primary" loading={busy}>
           {t('console.reviews.saveTallies')}

@@ -10,7 +10,7 @@ import { useSession } from '../../../shared/session.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { useAddress } from '../../ui/address.ts'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 import { useUndo } from '../../ui/undo.tsx'
 import { Facts } from '../../ui/list/Facts.tsx'
 import { inOrder, type Review, type Reviewed } from './review.ts'
@@ -20,7 +20,7 @@ type Papers = ReturnsOf<typeof openPapers>
 export function PersonPane({ review, person }: { review: Review; person: Reviewed }) {
   const t = useT()
   const address = useAddress()
-  const may = useMay()
+  const may = usePermission()
   const own = useSession().me.member?.memberId === person.memberId
   const [papers, setPapers] = useState<Papers | null>(null)
   return (
@@ -76,7 +76,7 @@ function Open({ review: { organisationId, year, state }, person: { memberId }, o
 
 function Opinion({ review: { organisationId, year }, person, papers }: { review: Review; person: Reviewed; papers: Papers | null }) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const writing = useAction(putOpinion)
   const { memberId, version, probationary, hasOpinion } = person
   const isSealed = papers === null && hasOpinion
@@ -93,7 +93,7 @@ function Opinion({ review: { organisationId, year }, person, papers }: { review:
         const body = { grade: grades.find((one) => one === grade) ?? null, version, ...(isSealed ? {} : { opinion }) }
         return writing.run({ params: { organisationId, year, memberId }, body })
       }}
-      onDone={() => say(t('console.reviews.saved'))}
+      onDone={() => toast(t('console.reviews.saved'))}
       act={t('console.reviews.save')}
     >
       {isSealed && <p className="quiet">{t('console.reviews.sealedHint')}</p>}
@@ -103,7 +103,7 @@ function Opinion({ review: { organisationId, year }, person, papers }: { review:
 
 function Amend({ review: { organisationId, year }, person: { memberId } }: { review: Review; person: Reviewed }) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const amending = useAction(amendReview)
   const [open, setOpen] = useState(false)
   const [amendmentId] = useState(newId)
@@ -131,7 +131,7 @@ function Amend({ review: { organisationId, year }, person: { memberId } }: { rev
       ready={draft.value.new.trim() !== '' && draft.value.reason.trim() !== ''}
       action={amending}
       onSend={(said) => amending.run({ params: { organisationId, year, amendmentId }, body: { memberId, ...said } })}
-      onDone={() => say(t('console.reviews.saved'))}
+      onDone={() => toast(t('console.reviews.saved'))}
       act={t('console.reviews.amend')}
       onLeave={() => setOpen(false)}
     />

@@ -7,7 +7,7 @@ import { showDay } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Choice } from '../../ui/field/Choice.tsx'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { pathToGathering } from '../../ui/address.ts'
 import type { Review } from './review.ts'
@@ -62,7 +62,7 @@ export function Preparation({ review }: { review: Review }) {
           )}
         </li>
       </ul>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </section>
   )
 }
@@ -89,7 +89,7 @@ function Meeting({ review: { organisationId, year } }: { review: Review }) {
           if (gatheringId !== undefined) void run({ params: { organisationId, year }, body: { gatheringId } }).catch(() => {})
         }}
       />
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </>
   )
 }

@@ -8,12 +8,12 @@ import { Beginning } from '../../core/cases/Beginning.tsx'
 import { CaseRecord } from '../../core/cases/CaseRecord.tsx'
 import { CaseTable } from '../../core/cases/CaseTable.tsx'
 import { Choice } from '../../ui/field/Choice.tsx'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { useToday } from '../../ui/field/today.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useAddress } from '../../ui/address.ts'
-import { useMay } from '../../ui/permissions.ts'
-import { Beside } from '../../ui/list/SplitView.tsx'
+import { usePermission } from '../../ui/permissions.ts'
+import { SplitView } from '../../ui/list/SplitView.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { LetterSheet } from './LetterSheet.tsx'
 import { PartyDays } from './PartyDays.tsx'
@@ -28,13 +28,13 @@ const reviewing = ['BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
 
 export function ReviewsPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   const address = useAddress()
   const params = { organisationId: organisation.id }
   const here = reviewing.includes(organisation.kind) && may('read:review')
-  const asked = useOperation(listReviews, { params }, { enabled: here })
+  const request = useOperation(listReviews, { params }, { enabled: here })
   const thisYear = useToday().slice(0, 4)
-  const begun = asked.data?.items.map((one) => one.year) ?? []
+  const begun = request.data?.items.map((one) => one.year) ?? []
   const years = [...new Set([thisYear, ...begun])]
   const year = years.find((one) => one === address.get('year')) ?? thisYear
   const letterOf = address.get('letter')
@@ -62,7 +62,7 @@ export function ReviewsPage({ organisation }: { organisation: Organisation }) {
     )
   }
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {() => (
         <Year
           key={year}
@@ -80,7 +80,7 @@ export function ReviewsPage({ organisation }: { organisation: Organisation }) {
           }
         />
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }
 
@@ -94,8 +94,8 @@ interface YearProps {
 function Year({ organisation, year, begun, choice }: YearProps) {
   const t = useT()
   const address = useAddress()
-  const asked = useOperation(getReview, { params: { organisationId: organisation.id, year } }, { enabled: begun })
-  const person = asked.data?.people.find(({ memberId }) => memberId === address.get('person'))
+  const request = useOperation(getReview, { params: { organisationId: organisation.id, year } }, { enabled: begun })
+  const person = request.data?.people.find(({ memberId }) => memberId === address.get('person'))
   const parts = (
     <div className="review-parts columns">
       <CaseTable organisationId={organisation.id} procedure="rectification" filed={year} />
@@ -105,7 +105,7 @@ function Year({ organisation, year, begun, choice }: YearProps) {
     </div>
   )
   const list = begun ? (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(review) => (
         <>
           <div className="toolbar">
@@ -121,7 +121,7 @@ function Year({ organisation, year, begun, choice }: YearProps) {
           {parts}
         </>
       )}
-    </Answer>
+    </QueryBoundary>
   ) : (
     <>
       <div className="toolbar">{choice}</div>
@@ -145,24 +145,24 @@ function Year({ organisation, year, begun, choice }: YearProps) {
               />
             ),
           }
-        : asked.data !== undefined && person !== undefined
+        : request.data !== undefined && person !== undefined
           ? {
               key: person.memberId,
               title: person.name,
-              body: <PersonPane key={`${person.memberId}${person.version}`} review={asked.data} person={person} />,
+              body: <PersonPane key={`${person.memberId}${person.version}`} review={request.data} person={person} />,
             }
           : null
   return (
     <>
       <h2 className="unseen">{t('console.page.reviews')}</h2>
-      <Beside list={list} record={record} onClose={() => address.set({ person: undefined, case: undefined, new: undefined })} />
+      <SplitView list={list} record={record} onClose={() => address.set({ person: undefined, case: undefined, new: undefined })} />
     </>
   )
 }
 
 function Begin({ organisationId, year }: { organisationId: string; year: string }) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   const { run, busy, problem } = useAction(putReview)
   if (!may('write:review')) return <Empty text={t('console.reviews.noneRead')} />
   return (
@@ -170,7 +170,7 @@ function Begin({ organisationId, year }: { organisationId: string; year: string 
       <Button type="primary" loading={busy} onClick={() => void run({ params: { organisationId, year }, body: {} }).catch(() => {})}>
         {t('console.reviews.begin', { year })}
       </Button>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </Empty>
   )
 }

@@ -3,26 +3,28 @@ import { Button, Input } from 'antd'
 import { useState } from 'react'
 import { closeRatings, closeReview, openRatings, reviewStates } from '#contract/party-life/reviews'
 import { showDay } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { Lacking } from '../../../shared/party-life/reviews/Lacking.tsx'
 import { useAction } from '../../../shared/query.ts'
 import { Ask } from '../../ui/field/Ask.tsx'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
-import { useMay } from '../../ui/permissions.ts'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
+import { usePermission } from '../../ui/permissions.ts'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { Why } from '../../ui/list/Why.tsx'
 import type { Review } from './review.ts'
 
 export function Running({ review }: { review: Review }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
-  const writes = useMay()('write:review')
+  const writes = usePermission()('write:review')
   const { state, quota, may } = review
   return (
     <div className="review-running">
       <p>
-        <Mark tone={state === 'CLOSED' ? 'ok' : state === 'PREPARING' ? 'calm' : 'accent'}>{t(reviewStates.words[state])}</Mark>{' '}
+        <StatusBadge tone={state === 'CLOSED' ? 'ok' : state === 'PREPARING' ? 'calm' : 'accent'}>
+          {t(reviewStates.words[state])}
+        </StatusBadge>{' '}
         {review.closedOn !== null && t('console.reviews.closed', { day: showDay(review.closedOn, language), name: review.closedByName })}
       </p>
       <Lacking review={review} />
@@ -33,11 +35,11 @@ export function Running({ review }: { review: Review }) {
       {(state === 'OPINION' || state === 'CLOSED') && (
         <>
           <p>
-            <Mark tone={quota.met ? 'ok' : 'late'}>{say(quota.sentence)}</Mark>
+            <StatusBadge tone={quota.met ? 'ok' : 'late'}>{localize(quota.sentence)}</StatusBadge>
           </p>
           <Why ruleId={quota.ruleId} />
           {review.overReason !== '' && <p>{t('console.reviews.over', { reason: review.overReason })}</p>}
-          <p className="quiet">{say(review.noDecision)}</p>
+          <p className="quiet">{localize(review.noDecision)}</p>
         </>
       )}
       {may.includes('close') && <Close review={review} />}
@@ -51,7 +53,7 @@ function Open({ review: { organisationId, year, version, people } }: { review: R
   return (
     <>
       <p className="quiet">{t('console.reviews.opening', { count: people.length })}</p>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
       <div className="buttons">
         <Button
           type="primary"
@@ -99,7 +101,7 @@ function Count({ review: { organisationId, year, version, tokens, people } }: { 
   }
   return (
     <>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
       <div className="buttons">
         <Button type="primary" loading={busy} onClick={() => ask('count')}>
           {t('console.reviews.count')}
@@ -127,7 +129,7 @@ function Close({ review }: { review: Review }) {
           <Input value={overReason} maxLength={500} onChange={(event) => setReason(event.target.value)} />
         </Field>
       )}
-      <Refusal problem={problem} except={['body.overReason']} />
+      <FormError problem={problem} except={['body.overReason']} />
       {closing ? (
         <Ask
           label={t('console.reviews.close')}

@@ -3,24 +3,24 @@ import { Button } from 'antd'
 import { useState } from 'react'
 import { listTalks, putTalk, removeTalk } from '#contract/party-life/talks'
 import { showDay } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { newIdFor, useDraft } from '../../ui/field/draft.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { PersonField, type Person } from '../../ui/field/PersonField.tsx'
 import { useToday } from '../../ui/field/today.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { useMay } from '../../ui/permissions.ts'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { usePermission } from '../../ui/permissions.ts'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 
 export function Talks({ organisationId, year }: { organisationId: string; year: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
-  const may = useMay()
+  const may = usePermission()
   const [adding, setAdding] = useState(false)
-  const asked = useOperation(listTalks, { params: { organisationId }, query: { year } })
+  const request = useOperation(listTalks, { params: { organisationId }, query: { year } })
   const { run, busy, problem } = useAction(removeTalk)
   const writes = may('write:review')
   return (
@@ -31,17 +31,17 @@ export function Talks({ organisationId, year }: { organisationId: string; year: 
       </header>
       {adding && writes && <Add organisationId={organisationId} onClose={() => setAdding(false)} />}
       <p className="quiet">{t('console.reviews.talksKept')}</p>
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items, asked: rules }) => (
           <>
             {rules.map((rule) => (
               <p key={rule.between}>
-                <Mark tone={rule.met ? 'ok' : 'late'}>
-                  <span>{say(rule.sentence)}</span>
-                </Mark>
+                <StatusBadge tone={rule.met ? 'ok' : 'late'}>
+                  <span>{localize(rule.sentence)}</span>
+                </StatusBadge>
               </p>
             ))}
-            <Refusal problem={problem} />
+            <FormError problem={problem} />
             <details>
               <summary>{t('console.reviews.allTalks', { count: items.length })}</summary>
               <ul>
@@ -67,7 +67,7 @@ export function Talks({ organisationId, year }: { organisationId: string; year: 
             </details>
           </>
         )}
-      </Answer>
+      </QueryBoundary>
     </section>
   )
 }

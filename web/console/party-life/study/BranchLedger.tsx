@@ -4,13 +4,13 @@ import { Button } from 'antd'
 import { listLedgers } from '#contract/party-life/study'
 import type { ReturnsOf } from '#contract/operation'
 import { useToday } from '../../ui/field/today.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
 import { Choice } from '../../ui/field/Choice.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useAddress } from '../../ui/address.ts'
-import { Beside } from '../../ui/list/SplitView.tsx'
+import { SplitView } from '../../ui/list/SplitView.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 import { Why } from '../../ui/list/Why.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
@@ -25,7 +25,7 @@ export function BranchLedger({ organisation }: { organisation: Organisation }) {
   const now = useToday().slice(0, 4)
   const years = [now, String(Number(now) - 1)]
   const year = years.find((each) => each === address.get('year')) ?? now
-  const asked = useOperation(listLedgers, { params: { organisationId: organisation.id }, query: { year } })
+  const request = useOperation(listLedgers, { params: { organisationId: organisation.id }, query: { year } })
   const columns = useColumns()
   const list = (
     <div className="study-ledger">
@@ -44,7 +44,7 @@ export function BranchLedger({ organisation }: { organisation: Organisation }) {
           </Button>
         </span>
       </div>
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('console.study.ledgerEmpty')} />
@@ -59,15 +59,15 @@ export function BranchLedger({ organisation }: { organisation: Organisation }) {
             </>
           )
         }
-      </Answer>
+      </QueryBoundary>
     </div>
   )
-  return <Beside list={list} record={null} onClose={() => {}} />
+  return <SplitView list={list} record={null} onClose={() => {}} />
 }
 
 function useColumns(): Column<Row>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   return [
     { key: 'name', title: t('console.study.person'), cell: (row) => <b>{row.name}</b> },
     { key: 'gatherings', title: t('console.study.gatherings'), number: true, cell: (row) => row.gatherings },
@@ -77,6 +77,6 @@ function useColumns(): Column<Row>[] {
       number: true,
       cell: ({ learning }) => `${hours(learning.tenths)} / ${hours(learning.requiredTenths)}`,
     },
-    { key: 'missing', title: t('console.study.missing'), cell: ({ learning }) => say(learning.sentence) },
+    { key: 'missing', title: t('console.study.missing'), cell: ({ learning }) => localize(learning.sentence) },
   ]
 }

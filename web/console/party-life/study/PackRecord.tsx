@@ -7,7 +7,7 @@ import { showDay, showMoment } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { showSize } from '../../../shared/formatBytes.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Facts } from '../../ui/list/Facts.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
@@ -17,9 +17,9 @@ type Pack = z.output<typeof PackShape>
 
 export function PackRecord({ packId }: { packId: string }) {
   const [editing, setEditing] = useState(false)
-  const asked = useOperation(getPack, { params: { packId } })
+  const request = useOperation(getPack, { params: { packId } })
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(pack) =>
         editing ? (
           <PackForm organisationId={pack.organisationId} pack={pack} onDone={() => setEditing(false)} />
@@ -27,7 +27,7 @@ export function PackRecord({ packId }: { packId: string }) {
           <Shown pack={pack} onEdit={() => setEditing(true)} />
         )
       }
-    </Answer>
+    </QueryBoundary>
   )
 }
 

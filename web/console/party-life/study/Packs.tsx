@@ -3,9 +3,9 @@ import type { z } from 'zod'
 import { listPublished, type PackRow as PackRowShape, partKinds } from '#contract/party-life/study'
 import { dayOf, showDay, showMoment } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { usePages } from '../../../shared/query.ts'
+import { usePagedOperation } from '../../../shared/query.ts'
 import { showSize } from '../../../shared/formatBytes.ts'
-import { Mark, type Tone } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/Rows.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { PackForm } from './PackForm.tsx'
@@ -16,21 +16,21 @@ type PackRow = z.output<typeof PackRowShape>
 
 export function Packs({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const asked = usePages(listPublished, { params: { organisationId: organisation.id }, query: { limit: 100 } })
-  const reach = asked.data?.pages[0]?.reach
+  const request = usePagedOperation(listPublished, { params: { organisationId: organisation.id }, query: { limit: 100 } })
+  const reach = request.data?.pages[0]?.reach
   const columns = useColumns()
   return (
     <ListPage
       label={t('console.study.listName')}
       note={reach && t('console.study.reach', { ...reach })}
-      asked={asked}
+      asked={request}
       empty={t('console.study.empty')}
       columns={columns}
       idOf={(row) => row.id}
       adds={{ words: t('console.study.new') }}
       beside={{
         pack: (packId) =>
-          asked.data?.items.some(({ id }) => id === packId) && {
+          request.data?.items.some(({ id }) => id === packId) && {
             title: t('console.study.packs'),
             wide: true,
             body: <PackRecord packId={packId} />,
@@ -61,7 +61,7 @@ function useColumns(): Column<PackRow>[] {
     {
       key: 'state',
       title: t('console.study.state'),
-      cell: (row) => <Mark tone={stateOf(row).tone}>{t(`console.study.${stateOf(row).name}`)}</Mark>,
+      cell: (row) => <StatusBadge tone={stateOf(row).tone}>{t(`console.study.${stateOf(row).name}`)}</StatusBadge>,
     },
     { key: 'published', title: t('console.study.published'), spare: true, cell: (row) => showMoment(row.publishedAt, language) },
     {

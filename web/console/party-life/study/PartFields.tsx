@@ -7,7 +7,7 @@ import { type PartInput, partKinds } from '#contract/party-life/study'
 import { call, type Problem } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
 import { LongText } from '../../ui/field/LongText.tsx'
 
 export type PartTyped = z.output<typeof PartInput>
@@ -83,7 +83,7 @@ function FileField({ kind, fileId, wrong, onFile }: FileFieldProps) {
       <p role="status" className="ok">
         {sending ? t('console.study.sending') : fileId === null ? '' : t('console.study.fileKept', { name })}
       </p>
-      <Refusal problem={refused} />
+      <FormError problem={refused} />
     </>
   )
 }

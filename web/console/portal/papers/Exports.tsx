@@ -14,13 +14,13 @@ import {
 import { callForFile } from '../../../shared/client.ts'
 import { showMoment } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useFile } from '../../../shared/download.ts'
 import { Choice } from '../../ui/field/Choice.tsx'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { useToday } from '../../ui/field/today.ts'
-import { useMay } from '../../ui/permissions.ts'
+import { usePermission } from '../../ui/permissions.ts'
 
 type Bound = z.output<typeof Yearbook>
 
@@ -32,7 +32,7 @@ const yearsShown = 6
 /** @param below of a committee: one table with a row for each organisation below */
 export function Exports({ organisationId, below }: { organisationId: string; below: boolean }) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   const thisYear = Number(useToday().slice(0, 4))
   const [year, setYear] = useState(thisYear)
   const { take, taking, problem } = useFile((fetch: () => Promise<File>) => fetch())
@@ -63,7 +63,7 @@ export function Exports({ organisationId, below }: { organisationId: string; bel
         </Button>
       </div>
       {!below && may('write:gathering', organisationId) && <Yearbooks organisationId={organisationId} year={year} onTake={take} />}
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </section>
   )
 }
@@ -80,10 +80,10 @@ function Yearbooks({ organisationId, year, onTake }: YearbooksProps) {
   const t = useT()
   const params = { organisationId }
   const [following, setFollowing] = useState(false)
-  const asked = useOperation(listYearbooks, { params }, following ? { refetchInterval: followMilliseconds } : {})
+  const request = useOperation(listYearbooks, { params }, following ? { refetchInterval: followMilliseconds } : {})
   const asking = useAction(putYearbook)
   const dropping = useAction(dropYearbook)
-  const items = asked.data?.items ?? []
+  const items = request.data?.items ?? []
   const going = items.some(isGoing)
   if (going !== following) setFollowing(going)
   const [form, setForm] = useState<Bound['form']>()
@@ -102,7 +102,7 @@ function Yearbooks({ organisationId, year, onTake }: YearbooksProps) {
         </Button>
       </div>
       <p className="quiet">{t('console.papers.bindNote')}</p>
-      <Refusal problem={asking.problem ?? dropping.problem} />
+      <FormError problem={asking.problem ?? dropping.problem} />
       {items.length > 0 && (
         <ul className="yearbooks lined">
           {items.map((bound) => (
@@ -125,7 +125,7 @@ const megabytes = (bytes: number) =>
 
 function One({ bound, onTake, onDrop }: { bound: Bound; onTake: () => void; onDrop: () => void }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const name = t(bound.form === 'PDF' ? 'console.papers.yearPdf' : 'console.papers.yearZip', { year: bound.year })
   return (
@@ -160,7 +160,7 @@ function One({ bound, onTake, onDrop }: { bound: Bound; onTake: () => void; onDr
           SHA-256 <code>{bound.sha256}</code>
         </p>
       )}
-      {bound.failure !== null && <p className="bad">{t('console.papers.failed', { why: say(bound.failure) })}</p>}
+      {bound.failure !== null && <p className="bad">{t('console.papers.failed', { why: localize(bound.failure) })}</p>}
     </>
   )
 }

@@ -4,7 +4,7 @@ import { callForFile } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { type PaperKind, papersOf } from '../../../shared/party-life/meetings/papersOf.ts'
 import { useFile } from '../../../shared/download.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import type { Gathering } from '../../../shared/party-life/meetings/gathering.ts'
 
 export function Printing({ gathering }: { gathering: Gathering }) {
@@ -29,7 +29,7 @@ export function Printing({ gathering }: { gathering: Gathering }) {
       <p className="quiet" role="status">
         {taking === undefined ? t('console.papers.printNote') : t('console.papers.writing', { name: t(paperKinds.words[taking]) })}
       </p>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </section>
   )
 }

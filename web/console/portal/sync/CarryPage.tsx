@@ -10,7 +10,7 @@ import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { cut, shortName } from '../../../shared/package/frames.ts'
 import { packageIdOf } from '../../../shared/package/seal.ts'
 import { Empty } from '../../../shared/states.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import './carry.css'
 
 interface Brought {
@@ -87,16 +87,16 @@ function Results({ brought }: { brought: readonly Brought[] }) {
             <td>{packageId === undefined ? '—' : shortName(packageId)}</td>
             <td>
               {delivered !== undefined ? (
-                <Mark tone="ok">
+                <StatusBadge tone="ok">
                   {t(delivered.repeated ? 'console.carry.before' : 'console.carry.delivered', {
                     time: showMoment(delivered.receivedAt, language),
                     count: delivered.acts,
                   })}
-                </Mark>
+                </StatusBadge>
               ) : refused === undefined ? (
-                <Mark tone="wait">{t('console.carry.sending')}</Mark>
+                <StatusBadge tone="wait">{t('console.carry.sending')}</StatusBadge>
               ) : (
-                <Mark tone="bad">{refused}</Mark>
+                <StatusBadge tone="bad">{refused}</StatusBadge>
               )}
             </td>
           </tr>

@@ -4,19 +4,19 @@ import { type ReactNode, useState } from 'react'
 import type { ParamsOf, ReturnsOf } from '#contract/operation'
 import { deliveryFailures, deliveryStates, deliveryTypes, listDeliveries, replayDeliveries } from '#contract/public-services/partners'
 import { showMoment } from '../../../shared/dates.ts'
-import { type Language, useLanguage, useT, type word } from '../../../shared/i18n.ts'
-import { useAction, usePages } from '../../../shared/query.ts'
+import { type Language, useLanguage, useT, type translate } from '../../../shared/i18n.ts'
+import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
-import { Refusal } from '../../ui/field/Field.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useUndo } from '../../ui/undo.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 
 const tones = { WAITING: 'wait', DELIVERED: 'ok', DEAD: 'bad' } as const
 
 const columnsOf = (
-  t: typeof word,
+  t: typeof translate,
   language: Language,
   button: (words: string, id: string) => ReactNode,
 ): Column<ReturnsOf<typeof listDeliveries>['items'][number]>[] => [
@@ -35,7 +35,7 @@ const columnsOf = (
     title: t('console.partners.state'),
     cell: ({ state, failure, status }) => (
       <>
-        <Mark tone={tones[state]}>{t(deliveryStates.words[state])}</Mark>
+        <StatusBadge tone={tones[state]}>{t(deliveryStates.words[state])}</StatusBadge>
         {failure && <p className="quiet">{[t(deliveryFailures.words[failure]), status].join(' ')}</p>}
       </>
     ),
@@ -47,7 +47,7 @@ const columnsOf = (
 export function Deliveries({ params, listens }: { params: ParamsOf<typeof listDeliveries>; listens: boolean }) {
   const [t, language, say] = [useT(), useLanguage(), useUndo()]
   const [dead, setDead] = useState(false)
-  const asked = usePages(listDeliveries, { params, query: dead ? { state: 'DEAD' } : {} }, { refetchInterval: 5000 })
+  const request = usePagedOperation(listDeliveries, { params, query: dead ? { state: 'DEAD' } : {} }, { refetchInterval: 5000 })
   const replaying = useAction(replayDeliveries)
   const replay = async (deliveryId?: string) =>
     say(t('console.partners.replayed', { n: (await replaying.run({ params, body: { deliveryId } })).count }))
@@ -57,7 +57,7 @@ export function Deliveries({ params, listens }: { params: ParamsOf<typeof listDe
     </Button>
   )
   const columns = columnsOf(t, language, button)
-  const more = asked.hasNextPage ? { busy: asked.isFetchingNextPage, fetch: asked.fetchNextPage } : undefined
+  const more = request.hasNextPage ? { busy: request.isFetchingNextPage, fetch: request.fetchNextPage } : undefined
   return (
     <>
       <div className="buttons">
@@ -66,8 +66,8 @@ export function Deliveries({ params, listens }: { params: ParamsOf<typeof listDe
         </Checkbox>
         {button(t('console.partners.replayAll'))}
       </div>
-      <Refusal problem={replaying.problem} />
-      <Answer asked={asked}>
+      <FormError problem={replaying.problem} />
+      <QueryBoundary asked={request}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('console.partners.noDeliveries')} />
@@ -75,7 +75,7 @@ export function Deliveries({ params, listens }: { params: ParamsOf<typeof listDe
             <Rows label={t('console.partners.deliveries')} columns={columns} rows={items} idOf={({ id }) => id} more={more} />
           )
         }
-      </Answer>
+      </QueryBoundary>
     </>
   )
 }

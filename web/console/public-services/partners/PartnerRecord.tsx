@@ -7,7 +7,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { Ask } from '../../ui/field/Ask.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { Deliveries } from './Deliveries.tsx'
 
@@ -83,7 +83,7 @@ export function PartnerRecord({ params, partner, onClose }: Props) {
           </Button>
         </div>
       )}
-      <Refusal problem={revoking.problem} />
+      <FormError problem={revoking.problem} />
       <Deliveries params={params} listens={!partner.revoked && webhook !== ''} />
     </div>
   )

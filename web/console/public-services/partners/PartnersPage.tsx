@@ -2,36 +2,43 @@
 import { Button } from 'antd'
 import { useState } from 'react'
 import { deliveryStates, listPartners, partnerKinds } from '#contract/public-services/partners'
-import { useT, type word } from '../../../shared/i18n.ts'
+import { useT, type translate } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import { newIdFor } from '../../ui/field/draft.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { Beside } from '../../ui/list/SplitView.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { SplitView } from '../../ui/list/SplitView.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 import { type Partner, PartnerRecord } from './PartnerRecord.tsx'
 
-const columnsOf = (t: typeof word): Column<Partner>[] => [
+const columnsOf = (t: typeof translate): Column<Partner>[] => [
   { key: 'name', title: t('console.partners.name'), cell: ({ name }) => <b>{name}</b> },
   { key: 'kind', title: t('console.partners.kind'), spare: true, cell: ({ kind }) => t(partnerKinds.words[kind]) },
   {
     key: 'state',
     title: t('console.partners.state'),
-    cell: ({ revoked }) => <Mark tone={revoked ? 'calm' : 'ok'}>{t(revoked ? 'console.partners.revoked' : 'console.partners.inUse')}</Mark>,
+    cell: ({ revoked }) => (
+      <StatusBadge tone={revoked ? 'calm' : 'ok'}>{t(revoked ? 'console.partners.revoked' : 'console.partners.inUse')}</StatusBadge>
+    ),
   },
   { key: 'waiting', title: t(deliveryStates.words.WAITING), number: true, cell: ({ waiting }) => waiting },
-  { key: 'dead', title: t(deliveryStates.words.DEAD), number: true, cell: ({ dead }) => dead && <Mark tone="bad">{dead}</Mark> },
+  {
+    key: 'dead',
+    title: t(deliveryStates.words.DEAD),
+    number: true,
+    cell: ({ dead }) => dead && <StatusBadge tone="bad">{dead}</StatusBadge>,
+  },
 ]
 
 export function PartnersPage() {
   const t = useT()
   const agencyId = useSession().post?.organisationId ?? ''
-  const asked = useOperation(listPartners, { params: { agencyId } }, { refetchInterval: 5000 })
+  const request = useOperation(listPartners, { params: { agencyId } }, { refetchInterval: 5000 })
   const [partnerId, open] = useState<string>()
   const close = () => open(undefined)
-  const partner = asked.data?.items.find(({ id }) => id === partnerId)
+  const partner = request.data?.items.find(({ id }) => id === partnerId)
   const columns = columnsOf(t)
   const list = (
     <>
@@ -43,7 +50,7 @@ export function PartnersPage() {
           {t('console.partners.docs')}
         </a>
       </div>
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('console.partners.none')} />
@@ -58,10 +65,10 @@ export function PartnersPage() {
             />
           )
         }
-      </Answer>
+      </QueryBoundary>
     </>
   )
   const title = partner?.name ?? t('console.partners.add')
   const body = partnerId && <PartnerRecord key={partnerId} params={{ agencyId, partnerId }} partner={partner} onClose={close} />
-  return <Beside list={list} record={partnerId ? { key: partnerId, title, wide: true, body } : null} onClose={close} />
+  return <SplitView list={list} record={partnerId ? { key: partnerId, title, wide: true, body } : null} onClose={close} />
 }

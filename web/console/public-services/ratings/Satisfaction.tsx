@@ -5,7 +5,7 @@ import { showDay } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useToday } from '../../ui/field/today.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 import { placeColumn, Trail, type ViewProps } from './Places.tsx'
 
@@ -20,8 +20,8 @@ export function Satisfaction({ input, hrefOf }: ViewProps) {
   const t = useT()
   const language = useLanguage()
   const today = useToday()
-  const asked = useOperation(countRatings, input)
-  const { publishedOn = today } = asked.data ?? {}
+  const request = useOperation(countRatings, input)
+  const { publishedOn = today } = request.data ?? {}
   const whyNot = publishedOn > today ? t('ratings.notYet', { day: showDay(publishedOn, language) }) : t('ratings.few')
   const columns: Column<Figures>[] = [
     placeColumn(t('ratings.place'), hrefOf),
@@ -32,7 +32,7 @@ export function Satisfaction({ input, hrefOf }: ViewProps) {
     { key: 'excluded', title: t('ratings.excluded'), number: true, cell: ({ excluded }) => excluded },
   ]
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {({ trail, all, below }) => (
         <div className="stack">
           <Trail trail={trail} hrefOf={hrefOf} />
@@ -60,7 +60,7 @@ export function Satisfaction({ input, hrefOf }: ViewProps) {
           <p className="quiet">{t('ratings.counted')}</p>
         </div>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }
 

@@ -2,22 +2,22 @@
 import { numberInParts } from '#contract/core/cases'
 import { countSavings, listSavings } from '#contract/public-services/savings'
 import { useT } from '../../../shared/i18n.ts'
-import { useOperation, usePages } from '../../../shared/query.ts'
+import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { arithmeticOf, confidenceOf, inYuan } from '../../../shared/public-services/ratings/translations.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 import { placeColumn, Trail, type ViewProps } from './Places.tsx'
 
 export function Savings({ input, hrefOf }: ViewProps) {
   const t = useT()
-  const asked = useOperation(countSavings, input)
+  const request = useOperation(countSavings, input)
   const sums: Column<{ cases: number; trips: number; fen: number }>[] = [
     { key: 'cases', title: t('ratings.saved.cases'), number: true, cell: ({ cases }) => cases },
     { key: 'trips', title: t('ratings.saved.trips'), number: true, cell: ({ trips }) => trips },
     { key: 'fen', title: t('ratings.saved.amount'), number: true, cell: ({ fen }) => inYuan(fen) },
   ]
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {({ trail, all, costs, below }) => (
         <div className="stack">
           <Trail trail={trail} hrefOf={hrefOf} />
@@ -54,21 +54,21 @@ export function Savings({ input, hrefOf }: ViewProps) {
           {all.cases > 0 && (all.opens ? <Cases input={input} /> : <p className="quiet">{t('ratings.saved.further')}</p>)}
         </div>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }
 
 function Cases({ input }: Pick<ViewProps, 'input'>) {
   const t = useT()
-  const asked = usePages(listSavings, input)
+  const request = usePagedOperation(listSavings, input)
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {({ items }) => (
         <Rows
           label={t('ratings.saved.each')}
           rows={items}
           idOf={({ id }) => id}
-          more={asked.hasNextPage ? { busy: asked.isFetchingNextPage, fetch: () => void asked.fetchNextPage() } : undefined}
+          more={request.hasNextPage ? { busy: request.isFetchingNextPage, fetch: () => void request.fetchNextPage() } : undefined}
           columns={[
             { key: 'what', title: t('ratings.saved.each'), cell: ({ words }) => t(words) },
             { key: 'number', title: t('console.cases.number'), cell: ({ number }) => numberInParts(number), spare: true },
@@ -79,6 +79,6 @@ function Cases({ input }: Pick<ViewProps, 'input'>) {
           ]}
         />
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }

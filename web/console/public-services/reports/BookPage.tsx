@@ -22,19 +22,19 @@ import { useAction, useOperation } from '../../../shared/query.ts'
 import { nameOf } from '../../../shared/public-services/reports/marks.ts'
 import { Choice } from '../../ui/field/Choice.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { NumberField } from '../../ui/field/NumberField.tsx'
 import { AreaField } from '../../party-life/floating/AreaField.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 
 type Books = ReturnsOf<typeof getBook>
 
 export function BookPage({ organisationId }: { organisationId: string }) {
   return (
-    <Answer asked={useOperation(getBook, { params: { organisationId } })}>
+    <QueryBoundary asked={useOperation(getBook, { params: { organisationId } })}>
       {(books) => <Editing key={books.versions[0]?.version} organisationId={organisationId} books={books} />}
-    </Answer>
+    </QueryBoundary>
   )
 }
 
@@ -84,7 +84,7 @@ function Editing({ organisationId, books: { versions, mayPublish } }: { organisa
           <span className="quiet">{t('reports.book.whose')}</span>
         )}
       </div>
-      <Refusal problem={putting.problem} />
+      <FormError problem={putting.problem} />
       {trial !== undefined && (
         <div className="card" role="status">
           <b>{t('reports.book.tried', trial)}</b>

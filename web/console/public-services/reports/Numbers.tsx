@@ -8,7 +8,7 @@ import { useOperation } from '../../../shared/query.ts'
 import { nameOf } from '../../../shared/public-services/reports/marks.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { useAddress } from '../../ui/address.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
 import { OpenData } from '../partners/OpenData.tsx'
 
@@ -29,8 +29,8 @@ export function Numbers({ organisationId }: { organisationId: string }) {
   const address = useAddress()
   const today = useToday()
   const month = address.get('month') ?? today.slice(0, 7)
-  const asked = useOperation(countReports, { params: { organisationId }, query: { month } })
-  const { number, hours, columns } = useCells(month, asked.data?.opens === true)
+  const request = useOperation(countReports, { params: { organisationId }, query: { month } })
+  const { number, hours, columns } = useCells(month, request.data?.opens === true)
   const ofRepeats = useRepeatColumns(month)
   return (
     <div className="stack">
@@ -40,7 +40,7 @@ export function Numbers({ organisationId }: { organisationId: string }) {
           <Input type="month" value={month} onChange={({ target }) => address.set({ month: target.value })} />
         </span>
       </label>
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {({ all, areas, categories, repeats }) => (
           <>
             <ul className="rates">
@@ -81,7 +81,7 @@ export function Numbers({ organisationId }: { organisationId: string }) {
             <OpenData month={month} />
           </>
         )}
-      </Answer>
+      </QueryBoundary>
     </div>
   )
 }

@@ -20,9 +20,9 @@ import { BeforeAfter, LastSaid, Line } from '../../../shared/public-services/rep
 import '../../../shared/public-services/reports/translations.ts'
 import { Steps } from '../../core/cases/Steps.tsx'
 import { Unsealing } from '../../core/cases/Unsealing.tsx'
-import { Field, Refusal } from '../../ui/field/Field.tsx'
-import { Answer } from '../../ui/QueryBoundary.tsx'
-import { useMay } from '../../ui/permissions.ts'
+import { Field, FormError } from '../../ui/field/Field.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { usePermission } from '../../ui/permissions.ts'
 import { useUndo } from '../../ui/undo.tsx'
 import { Facts } from '../../ui/list/Facts.tsx'
 
@@ -32,14 +32,14 @@ interface PartProps {
 }
 
 export function ReportRecord(params: PartProps['params']) {
-  return <Answer asked={useOperation(getReport, { params })}>{(report) => <Shown params={params} report={report} />}</Answer>
+  return <QueryBoundary asked={useOperation(getReport, { params })}>{(report) => <Shown params={params} report={report} />}</QueryBoundary>
 }
 
 function Shown({ params, report }: PartProps) {
   const t = useT()
   const { row, story, whole, opens, closes, grid, centre } = report
   const guide = useGuide(whole)
-  const mayWhistle = useMay()('read:organisation') && ['ASSIGNED', 'POSTPONED'].includes(row.state)
+  const mayWhistle = usePermission()('read:organisation') && ['ASSIGNED', 'POSTPONED'].includes(row.state)
   const fetch = (fileId: string) => callForFile(getCaseFile, { params: { ...params, fileId } })
   const whistle = new URLSearchParams({
     kind: 'whistle',
@@ -125,7 +125,7 @@ function Alike({ params, report: { row, centre } }: PartProps) {
           </div>
         </div>
       ))}
-      <Refusal problem={joining.problem} />
+      <FormError problem={joining.problem} />
     </>
   )
 }
@@ -160,7 +160,7 @@ function Publishing({ params, report: { row, story, centre } }: PartProps) {
             <Checkbox.Group options={options} value={photos} onChange={setPhotos} />
           </Field>
         )}
-        <Refusal problem={publishing.problem} />
+        <FormError problem={publishing.problem} />
         <div className="buttons">
           <Button loading={publishing.busy} onClick={() => publish({ summary, photoIds: photos })}>
             {t('reports.public.show')}

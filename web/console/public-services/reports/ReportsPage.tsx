@@ -11,14 +11,14 @@ import { showMoment } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { MapView } from '../../../shared/directory/maps/MapView.tsx'
-import { usePages, useWork } from '../../../shared/query.ts'
+import { usePagedOperation, useAsyncAction } from '../../../shared/query.ts'
 import { marksOf, nameOf, toneOf } from '../../../shared/public-services/reports/marks.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useAddress } from '../../ui/address.ts'
 import { useUndo } from '../../ui/undo.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import { Mark } from '../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../ui/list/Rows.tsx'
 import { BookPage } from './BookPage.tsx'
 import { Numbers } from './Numbers.tsx'
@@ -83,13 +83,16 @@ function Queue({ organisationId, county, view, above }: QueueProps) {
   const { map, ...query } = filters.chosen
   // Whoever searches does not know where it stands.
   const shown = query.q !== undefined && view === 'waiting' ? 'all' : view
-  const asked = usePages(listReports, { params: { organisationId }, query: { ...query, view: shown, limit: map === undefined ? 50 : 200 } })
-  const rows = asked.data?.items ?? []
+  const request = usePagedOperation(listReports, {
+    params: { organisationId },
+    query: { ...query, view: shown, limit: map === undefined ? 50 : 200 },
+  })
+  const rows = request.data?.items ?? []
   const [ticked, setTicked] = useState<readonly string[]>([])
   const [refused, setRefused] = useState<readonly string[]>([])
   const chosen = rows.filter(({ id, proposed }) => proposed !== null && ticked.includes(id))
   // Each goes to the unit that stood in its row, and succeeds or fails by itself.
-  const assigning = useWork(async () => {
+  const assigning = useAsyncAction(async () => {
     const failed: string[] = []
     for (const { id, number, category, ownership, proposed, entries } of chosen) {
       const body = { step: 'dispatch', answers: { category, ownership, to: proposed }, seen: entries }
@@ -106,7 +109,7 @@ function Queue({ organisationId, county, view, above }: QueueProps) {
       label={t('reports.title')}
       above={above}
       filters={filters}
-      asked={asked}
+      asked={request}
       empty={t('reports.none')}
       columns={columns}
       idOf={({ id }) => id}
@@ -158,7 +161,12 @@ function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: stri
       spare: true,
       cell: ({ areaName, address }) => <span className="report-words">{`${areaName} ${address}`}</span>,
     },
-    { key: 'state', title: t('console.cases.state'), spare: true, cell: (row) => <Mark tone={toneOf(row)}>{t(row.stateWords)}</Mark> },
+    {
+      key: 'state',
+      title: t('console.cases.state'),
+      spare: true,
+      cell: (row) => <StatusBadge tone={toneOf(row)}>{t(row.stateWords)}</StatusBadge>,
+    },
     {
       key: 'unit',
       title: t('reports.unit'),
@@ -178,7 +186,7 @@ function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: stri
       key: 'due',
       title: t('reports.due'),
       cell: ({ dueAt, late }) =>
-        dueAt === null ? '—' : late ? <Mark tone="late">{showMoment(dueAt, language)}</Mark> : showMoment(dueAt, language),
+        dueAt === null ? '—' : late ? <StatusBadge tone="late">{showMoment(dueAt, language)}</StatusBadge> : showMoment(dueAt, language),
     },
     {
       key: 'more',

@@ -6,7 +6,7 @@ import { dayOf } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 
 interface BookedProps {
   organisationId: string
@@ -17,14 +17,14 @@ interface BookedProps {
 export function Booked({ organisationId, act, give }: BookedProps) {
   const t = useT()
   // The first due stand first, so today's are on the first page.
-  const asked = useOperation(listCases, { params: { organisationId }, query: { view: 'waiting', procedure: 'appointment', limit: 200 } })
+  const request = useOperation(listCases, { params: { organisationId }, query: { view: 'waiting', procedure: 'appointment', limit: 200 } })
   const rows = ['MORNING', 'AFTERNOON'].flatMap(
-    (half) => asked.data?.items.filter(({ state, due }) => state === half && due === dayOf(new Date())) ?? [],
+    (half) => request.data?.items.filter(({ state, due }) => state === half && due === dayOf(new Date())) ?? [],
   )
   async function come({ id, entries, said }: (typeof rows)[number]) {
     await call(takeStep, { params: { organisationId, caseId: id, entryId: newId() }, body: { step: 'came', seen: entries, answers: {} } })
     await give(said['first'] === true ? 'FIRST' : 'BOOKED')
-    await asked.refetch()
+    await request.refetch()
   }
   return (
     <section className="card" aria-labelledby="booked">
@@ -32,8 +32,12 @@ export function Booked({ organisationId, act, give }: BookedProps) {
         <h2 id="booked">{t('stations.queue.booked')}</h2>
         <Link href="/cases?new=appointment">{t('stations.queue.book')}</Link>
       </div>
-      {asked.error?.code === 'OFFLINE' ? <p className="quiet">{t('stations.queue.noneBookedAway')}</p> : <Refusal problem={asked.error} />}
-      {asked.data !== undefined && rows.length === 0 && <p className="quiet">{t('stations.queue.noneBooked')}</p>}
+      {request.error?.code === 'OFFLINE' ? (
+        <p className="quiet">{t('stations.queue.noneBookedAway')}</p>
+      ) : (
+        <FormError problem={request.error} />
+      )}
+      {request.data !== undefined && rows.length === 0 && <p className="quiet">{t('stations.queue.noneBooked')}</p>}
       <ul>
         {rows.map((row) => {
           const { who, what, first } = row.said as { who: string; what?: string; first: boolean }

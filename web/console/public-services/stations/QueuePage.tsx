@@ -3,13 +3,13 @@ import { useEffect, useEffectEvent, useState } from 'react'
 import { Link } from 'wouter'
 import { callActs, lanes, mostDesks } from '#contract/public-services/stations'
 import { showDay } from '../../../shared/dates.ts'
-import { currentLanguage, useLanguage, useT, word } from '../../../shared/i18n.ts'
+import { currentLanguage, useLanguage, useT, translate } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import '../../../shared/public-services/stations/translations.ts'
 import { Choice } from '../../ui/field/Choice.tsx'
-import { Refusal } from '../../ui/field/Field.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
 import { useAddress } from '../../ui/address.ts'
-import { Answer } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Booked } from './Booked.tsx'
 import { useQueue } from './useQueue.ts'
 import './queue.css'
@@ -28,7 +28,7 @@ const callingKeys = [
 /** For those who do not read, through the loudspeaker of this computer, where it has a voice. */
 function announce(called: { number: number; desk: number }): void {
   if (!('speechSynthesis' in window)) return
-  const said = new SpeechSynthesisUtterance(word('stations.calling', called))
+  const said = new SpeechSynthesisUtterance(translate('stations.calling', called))
   said.lang = currentLanguage() === 'zh' ? 'zh-CN' : 'en'
   speechSynthesis.cancel()
   speechSynthesis.speak(said)
@@ -81,7 +81,7 @@ export function QueuePage() {
     </div>
   )
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={asked}>
       {({ waiting, missed, mostAhead, days }) => (
         <div className="page queue">
           {isAlone && (
@@ -113,7 +113,7 @@ export function QueuePage() {
             </p>
             {buttons(taking)}
           </section>
-          <Refusal problem={problem} />
+          <FormError problem={problem} />
           <section className="card" aria-labelledby="waiting">
             <h2 id="waiting">{t('stations.waiting', { n: waiting.length })}</h2>
             <ol>
@@ -156,12 +156,12 @@ export function QueuePage() {
           </footer>
         </div>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }
 
 /** Fills in what the next shift finds waiting. */
 function leftToDo(waiting: readonly { number: number }[], missed: readonly number[]): string {
-  const numbers = [...waiting.map(({ number }) => number), ...missed].join(word('shared.confirmers.and'))
-  return numbers === '' ? '' : `&say.left=${encodeURIComponent(word('stations.queue.left', { numbers }))}`
+  const numbers = [...waiting.map(({ number }) => number), ...missed].join(translate('shared.confirmers.and'))
+  return numbers === '' ? '' : `&say.left=${encodeURIComponent(translate('stations.queue.left', { numbers }))}`
 }

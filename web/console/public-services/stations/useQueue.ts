@@ -8,7 +8,7 @@ import { allTaken, type Kept, onDay, type Queue, withCall, withTicket } from '#c
 import { callTicket, getQueue, putQueue, putTicket } from '#contract/public-services/stations'
 import { call, Problem } from '../../../shared/client.ts'
 import { dayOf } from '../../../shared/dates.ts'
-import { keep, kept, newId } from '../../../shared/device.ts'
+import { saveLocal, loadLocal, newId } from '../../../shared/device.ts'
 import { currentLanguage } from '../../../shared/i18n.ts'
 import { syncNow } from '../../../shared/offline/syncState.ts'
 import { inTime } from '../../../shared/offline/transport.ts'
@@ -36,13 +36,13 @@ export function useQueue(officeId: string) {
   const done = useRef(0)
 
   function seen() {
-    const last = JSON.parse(kept('queue') ?? 'null') as Seen | null
+    const last = JSON.parse(loadLocal('queue') ?? 'null') as Seen | null
     const today = dayOf(new Date(Date.now() + (syncNow().offsetMs ?? 0)))
     return last?.officeId === officeId ? { queue: onDay(last.queue, today), isUnsent: last.isUnsent } : undefined
   }
 
   function see(now: Queue, alone: boolean, isUnsent = alone): Queue {
-    keep('queue', JSON.stringify({ officeId, queue: now, isUnsent } satisfies Seen))
+    saveLocal('queue', JSON.stringify({ officeId, queue: now, isUnsent } satisfies Seen))
     setQueue(now)
     setAlone(alone)
     setError(null)

@@ -4,7 +4,7 @@ import { Select } from 'antd'
 import { useState } from 'react'
 import { listChoices } from '#contract/core/publicCases'
 import type { Chosen } from '#procedures'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useAddress } from '../address.ts'
 import { showOption } from './OrganisationField.tsx'
@@ -22,7 +22,7 @@ interface EntryFieldProps {
 
 export function EntryField({ code, name, value, onEntry, ...rest }: EntryFieldProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const caseId = useAddress().get('case')
   const [q, setQ] = useState('')
   const found = useOperation(
@@ -34,7 +34,7 @@ export function EntryField({ code, name, value, onEntry, ...rest }: EntryFieldPr
   const options = items.map(({ organisationName, reason, ...entry }) => ({
     value: entry.entryId,
     label: entry.name,
-    trail: [organisationName, reason && say(reason)].filter(Boolean).join(' · '),
+    trail: [organisationName, reason && localize(reason)].filter(Boolean).join(' · '),
     entry,
   }))
   const chosen =

@@ -37,7 +37,7 @@ export function Field({ label, wrong, hint, wide, children }: FieldProps) {
 }
 
 /** Why something was not done, once, above the button that did not do it; what belongs to a field stands there. */
-export function Refusal({ problem, except = [] }: { problem: Problem | null | undefined; except?: readonly string[] }) {
+export function FormError({ problem, except = [] }: { problem: Problem | null | undefined; except?: readonly string[] }) {
   const t = useT()
   if (!problem) return null
   const isElsewhere = ({ path }: { path: string }) => except.some((start) => path.startsWith(start))

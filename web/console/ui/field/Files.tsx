@@ -3,7 +3,7 @@ import type { Attached } from '#procedures'
 import { useSent } from '../../../shared/core/cases/useSent.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useUndo } from '../undo.tsx'
-import { Refusal } from './Field.tsx'
+import { FormError } from './Field.tsx'
 
 interface FilesProps {
   files: Attached[]
@@ -15,7 +15,7 @@ interface FilesProps {
 /** Papers that belong to a record or an answer. */
 export function Files({ files, onFiles, title }: FilesProps) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const id = useId()
   const { send, sending, refused } = useSent(files, onFiles)
   return (
@@ -30,7 +30,7 @@ export function Files({ files, onFiles, title }: FilesProps) {
               aria-label={t('console.removeNamed', { name: file.name })}
               onClick={() => {
                 onFiles(files.filter(({ fileId }) => fileId !== file.fileId))
-                say(t('console.files.removed', { name: file.name }), () => onFiles(files))
+                toast(t('console.files.removed', { name: file.name }), () => onFiles(files))
               }}
             >
               ×
@@ -52,7 +52,7 @@ export function Files({ files, onFiles, title }: FilesProps) {
         }}
       />
       {sending !== undefined && <p role="status">{t('console.files.sending', sending)}</p>}
-      <Refusal problem={refused} />
+      <FormError problem={refused} />
     </section>
   )
 }

@@ -14,7 +14,7 @@ import { Ask } from './Ask.tsx'
 import { Choice } from './Choice.tsx'
 import { DayField } from './DayField.tsx'
 import type { Draft } from './draft.ts'
-import { Field, Refusal } from './Field.tsx'
+import { Field, FormError } from './Field.tsx'
 import { useSaveKey } from './first.ts'
 import { LongText } from './LongText.tsx'
 import { NumberField } from './NumberField.tsx'
@@ -135,7 +135,7 @@ export function Form<Value extends object, Done>(props: FormProps<Value, Done>) 
   if (isWaiting) {
     return (
       <>
-        <Refusal problem={problem} />
+        <FormError problem={problem} />
         <div className="buttons">
           {afterAsking}
           {onLeave && <Button onClick={onLeave}>{t('console.close')}</Button>}
@@ -170,7 +170,7 @@ export function Form<Value extends object, Done>(props: FormProps<Value, Done>) 
           <ul className="effects points">{follows.map((sentence) => sentence !== false && <li key={sentence}>{sentence}</li>)}</ul>
         </section>
       )}
-      <Refusal
+      <FormError
         problem={problem}
         except={[...Object.keys(toldBelow).map((name) => `body.${name}`), ...groups.flatMap((group) => pathsOf(group.asks))]}
       />

@@ -6,7 +6,7 @@ import { showExactly } from '../../../shared/dates.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useAddress } from '../address.ts'
-import { Beside } from './SplitView.tsx'
+import { SplitView } from './SplitView.tsx'
 import { FilterFields, type Filters, filtersInWords } from './filters.tsx'
 import { type AskedRows, Listing, type ListingProps } from './Listing.tsx'
 import { Print } from './Print.tsx'
@@ -84,7 +84,7 @@ export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Nam
   const pane = name !== undefined && id !== undefined && beside[name](id, openFromPane)
   const main = adds && { ...adds, onAct: () => open('new' as Name, adds.newId?.() ?? 'yes') }
   return (
-    <Beside
+    <SplitView
       list={
         <>
           {above}

@@ -1,9 +1,9 @@
 import { Empty } from '../../../shared/states.tsx'
-import { Answer } from '../QueryBoundary.tsx'
+import { QueryBoundary } from '../QueryBoundary.tsx'
 import { Rows, type RowsProps } from './Rows.tsx'
 
 /** Rows as `usePages` answers them, or `useOperation` where there is only one page. */
-export interface AskedRows<Row> extends Omit<Parameters<typeof Answer>[0]['asked'], 'data'> {
+export interface AskedRows<Row> extends Omit<Parameters<typeof QueryBoundary>[0]['asked'], 'data'> {
   data: { items: readonly Row[] } | undefined
   isError: boolean
   hasNextPage?: boolean
@@ -21,7 +21,7 @@ export interface ListingProps<Row> extends Omit<RowsProps<Row>, 'rows' | 'more'>
 export function Listing<Row>({ asked, empty, ...list }: ListingProps<Row>) {
   const { hasNextPage, isFetchingNextPage: busy = false, fetchNextPage: fetch } = asked
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={asked}>
       {({ items }) =>
         items.length === 0 ? (
           <Empty text={empty} />
@@ -29,6 +29,6 @@ export function Listing<Row>({ asked, empty, ...list }: ListingProps<Row>) {
           <Rows {...list} rows={items} more={hasNextPage && fetch ? { busy, fetch } : undefined} />
         )
       }
-    </Answer>
+    </QueryBoundary>
   )
 }

@@ -10,7 +10,7 @@ interface BesideProps {
   onClose: () => void
 }
 
-export function Beside({ list, record, onClose }: BesideProps) {
+export function SplitView({ list, record, onClose }: BesideProps) {
   const t = useT()
   const whole = useRef<HTMLDivElement>(null)
   const open = record !== null

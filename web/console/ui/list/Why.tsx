@@ -4,7 +4,7 @@ import { getRule } from '#contract/directory/provisions'
 import { useT } from '../../../shared/i18n.ts'
 import { useCounty } from '../../../shared/localRules.ts'
 import { useOperation } from '../../../shared/query.ts'
-import { Answer } from '../QueryBoundary.tsx'
+import { QueryBoundary } from '../QueryBoundary.tsx'
 
 interface WhyProps {
   ruleId: string
@@ -33,9 +33,9 @@ const scopes = ['national', 'provincial', 'local']
 export function Rule({ ruleId, version }: WhyProps) {
   const t = useT()
   const at = useCounty()
-  const asked = useOperation(getRule, { params: { ruleId }, query: version === undefined ? { at } : { version } })
+  const request = useOperation(getRule, { params: { ruleId }, query: version === undefined ? { at } : { version } })
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(rule) => (
         <dl className="facts inset">
           <div>
@@ -58,6 +58,6 @@ export function Rule({ ruleId, version }: WhyProps) {
           </div>
         </dl>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }

@@ -12,7 +12,7 @@ import { useT } from '../../../shared/core/rooms/translations.ts'
 import { Empty, Failed, Loading } from '../../../shared/states.tsx'
 import { type GatheringPath, pathOf } from '../../party-life/meetings/meeting/gathering.ts'
 import { Page } from '../../ui/Page.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 
 export function RoomPage({ roomId }: { roomId: string }) {
   const t = useT()
@@ -90,7 +90,7 @@ export function Invited({ invitationId }: { invitationId: string }) {
             <input required maxLength={30} autoComplete="name" value={name} onChange={({ target }) => setName(target.value)} />
           </label>
           <p className="quiet">{t('rooms.guest.note')}</p>
-          <Wrong problem={entering.problem} />
+          <ErrorMessage problem={entering.problem} />
           <button type="submit" className="button" disabled={entering.busy}>
             {t('rooms.guest.enter')}
           </button>

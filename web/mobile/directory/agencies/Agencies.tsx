@@ -21,7 +21,7 @@ export function Agencies() {
   const [place, setPlace] = useState<Place | undefined>(/^\d{6}$/.test(near) ? { code: `${near}000000`, name: '' } : undefined)
   const [matter, setMatter] = useState<(typeof matters)[number]>('ANY')
   const area = (place?.code ?? '').padEnd(12, '0')
-  const asked = useOperation(listAnswering, { query: { area, matter } }, { enabled: place !== undefined, keep: true })
+  const request = useOperation(listAnswering, { query: { area, matter } }, { enabled: place !== undefined, keep: true })
   return (
     <Page title={t('mobile.agencies.title')} back="/me">
       <section className="card" aria-label={t('mobile.agencies.ask')}>
@@ -38,10 +38,10 @@ export function Agencies() {
         </Field>
       </section>
       {place !== undefined &&
-        asked.data === undefined &&
-        (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
-      {place !== undefined && asked.data?.items.length === 0 && <Empty text={t('mobile.agencies.none')} />}
-      {place !== undefined && asked.data?.items.map((agency) => <Card key={agency.id} agency={agency} />)}
+        request.data === undefined &&
+        (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
+      {place !== undefined && request.data?.items.length === 0 && <Empty text={t('mobile.agencies.none')} />}
+      {place !== undefined && request.data?.items.map((agency) => <Card key={agency.id} agency={agency} />)}
       {place !== undefined && <p className="note">{t('mobile.agencies.otherwise')}</p>}
     </Page>
   )

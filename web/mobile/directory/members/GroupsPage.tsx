@@ -5,13 +5,13 @@ import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import { may } from '../../party-life/meetings/meeting/gathering.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Chips } from '../../ui/Chips.tsx'
 import { Fields } from '../../ui/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Sheet } from '../../ui/Sheet.tsx'
+import { BottomSheet } from '../../ui/Sheet.tsx'
 import { Sure } from '../../ui/Sure.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 
 export function GroupsPage() {
   const t = useT()
@@ -44,7 +44,7 @@ function Groups({ organisationId }: { organisationId: string }) {
         )
       }
     >
-      <Asked asked={asked}>
+      <QueryBoundary asked={asked}>
         {(branch) => (
           <>
             {branch.items.length === 0 && <Empty text={t('shared.groups.empty')} />}
@@ -56,7 +56,7 @@ function Groups({ organisationId }: { organisationId: string }) {
             )}
           </>
         )}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }
@@ -113,7 +113,7 @@ function Form({ organisationId, branch, group, onClose }: FormProps) {
       </Sure>
     )
   return (
-    <Sheet title={t(group === undefined ? 'shared.groups.add' : 'shared.groups.change')} onClose={onClose}>
+    <BottomSheet title={t(group === undefined ? 'shared.groups.add' : 'shared.groups.change')} onClose={onClose}>
       <form className="sheet-acts" onSubmit={submit} noValidate>
         <Fields value={value} change={change} wrong={wrong} asks={form.about} />
         <Chips
@@ -124,7 +124,7 @@ function Form({ organisationId, branch, group, onClose }: FormProps) {
           onChange={form.setMemberIds}
         />
         <Fields value={value} change={change} wrong={wrong} asks={form.led} />
-        <Wrong problem={problem} except={['body.name', 'body.memberIds', 'body.leaderId']} />
+        <ErrorMessage problem={problem} except={['body.name', 'body.memberIds', 'body.leaderId']} />
         <button type="submit" className="button wide" disabled={busy}>
           {t('shared.groups.save')}
         </button>
@@ -134,6 +134,6 @@ function Form({ organisationId, branch, group, onClose }: FormProps) {
           </button>
         )}
       </form>
-    </Sheet>
+    </BottomSheet>
   )
 }

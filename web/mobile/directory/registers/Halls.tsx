@@ -2,12 +2,12 @@
 import { Link } from 'wouter'
 import type { ReturnsOf } from '#contract/operation'
 import { getOpenEntry, listOpenEntries, listRegisters } from '#contract/directory/registers'
-import type { Carried, Form } from '#procedures'
+import type { CompiledCondition, Form } from '#procedures'
 import { answersInWords } from '../../../shared/core/cases/said.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Facts } from '../../ui/Facts.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { Rows } from '../../ui/Rows.tsx'
@@ -25,17 +25,18 @@ const useEntry = (register: Kept, entryId: string) => useOperation(getOpenEntry,
 
 /** What an entry says beside its name and its long text. */
 function useFacts(register: Kept) {
-  const say = useSay()
+  const localize = useLocalize()
   const fields = useOperation(listRegisters, {}).data?.items.find(({ code }) => code === register)?.fields ?? {}
-  return ({ answers: { name: _name, text: _text, ...answers } }: Entry) => answersInWords(fields as unknown as Form<Carried>, answers, say)
+  return ({ answers: { name: _name, text: _text, ...answers } }: Entry) =>
+    answersInWords(fields as unknown as Form<CompiledCondition>, answers, localize)
 }
 
 export function Halls() {
   const t = useT()
-  const asked = useOperation(listOpenEntries, { params: { register: 'halls' }, query: { limit: 100 } })
+  const request = useOperation(listOpenEntries, { params: { register: 'halls' }, query: { limit: 100 } })
   return (
     <Page title={t('mobile.halls.title')} back="/services">
-      <Asked asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('mobile.halls.none')} />
@@ -49,7 +50,7 @@ export function Halls() {
             />
           )
         }
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }
@@ -66,7 +67,7 @@ export function Hall({ id }: { id: string }) {
   )
   return (
     <Page title={asked.data === undefined ? t('mobile.halls.title') : said(asked.data, 'name')} back="/halls">
-      <Asked asked={asked}>
+      <QueryBoundary asked={asked}>
         {(hall) => (
           <>
             <Facts rows={factsOf(hall)} />
@@ -87,7 +88,7 @@ export function Hall({ id }: { id: string }) {
             )}
           </>
         )}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }
@@ -98,14 +99,14 @@ export function Exhibit({ id }: { id: string }) {
   const factsOf = useFacts('exhibits')
   return (
     <Page title={asked.data === undefined ? t('mobile.halls.exhibits') : said(asked.data, 'name')} back="/halls">
-      <Asked asked={asked}>
+      <QueryBoundary asked={asked}>
         {(exhibit) => (
           <>
             <Article part={{ title: t('mobile.halls.told'), text: said(exhibit, 'text') }} />
             <Facts rows={factsOf(exhibit)} />
           </>
         )}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }

@@ -10,7 +10,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { InPostAt, useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Facts } from '../../ui/Facts.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { Rows } from '../../ui/Rows.tsx'
@@ -41,15 +41,15 @@ function All() {
   const [, navigate] = useLocation()
   const organisationId = useOrganisation()
   const [ended, setEnded] = useState(false)
-  const asked = useOperation(listAdmissions, { params: { organisationId }, query: ended ? { ended: 'yes' } : {} })
+  const request = useOperation(listAdmissions, { params: { organisationId }, query: ended ? { ended: 'yes' } : {} })
   const begin = (
     <Link href="/admissions/new" className="button wide">
       {t('admission.apply')}
     </Link>
   )
   return (
-    <Page title={t('admission.title')} back="/meetings" foot={asked.data?.begins === true ? begin : undefined}>
-      <Asked asked={asked}>
+    <Page title={t('admission.title')} back="/meetings" foot={request.data?.begins === true ? begin : undefined}>
+      <QueryBoundary asked={request}>
         {({ items, more, toJoin, quota, books }) => (
           <div className="admission">
             <HandedDown organisationId={organisationId} face={face} quota={quota} books={books} />
@@ -77,7 +77,7 @@ function All() {
             </button>
           </div>
         )}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }
@@ -96,10 +96,10 @@ function New() {
 
 function One({ admissionId }: { admissionId: string }) {
   const t = useT()
-  const asked = useOperation(getAdmission, { params: { organisationId: useOrganisation(), admissionId } }, { refetchInterval })
+  const request = useOperation(getAdmission, { params: { organisationId: useOrganisation(), admissionId } }, { refetchInterval })
   return (
-    <Page title={asked.data?.name ?? t('admission.title')} back="/admissions">
-      <Asked asked={asked}>{(admission) => <Way admission={admission} face={face} />}</Asked>
+    <Page title={request.data?.name ?? t('admission.title')} back="/admissions">
+      <QueryBoundary asked={request}>{(admission) => <Way admission={admission} face={face} />}</QueryBoundary>
     </Page>
   )
 }
@@ -107,10 +107,10 @@ function One({ admissionId }: { admissionId: string }) {
 function Mine() {
   const t = useT()
   const isMember = useSession().me.member !== null
-  const asked = useOperation(getMyAdmission, {})
+  const request = useOperation(getMyAdmission, {})
   return (
     <Page title={t('mobile.admission.mine')} back="/me">
-      <Asked asked={asked}>
+      <QueryBoundary asked={request}>
         {(mine) =>
           mine === null ? (
             <Empty text={t(isMember ? 'admission.mine.before' : 'admission.mine.none')} />
@@ -134,7 +134,7 @@ function Mine() {
             </div>
           )
         }
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }

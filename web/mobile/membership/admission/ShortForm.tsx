@@ -10,7 +10,7 @@ import { useSession } from '../../../shared/session.tsx'
 import { today } from '../../ui/days.ts'
 import { Field } from '../../ui/Field.tsx'
 import { OneOf } from '../../ui/OneOf.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { Question } from '../../public-services/services/Question.tsx'
 
 /** More choices stand in a list that opens. */
@@ -72,7 +72,7 @@ export function ShortForm({ form, name, act, before, busy, problem, onSend, onCl
           </section>
         )
       })}
-      <Wrong problem={problem} except={['body.answers']} />
+      <ErrorMessage problem={problem} except={['body.answers']} />
       <button type="submit" className="button wide" disabled={busy}>
         {act}
       </button>

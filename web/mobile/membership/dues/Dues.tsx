@@ -13,7 +13,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { may } from '../../party-life/meetings/meeting/gathering.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Missing } from '../../ui/Missing.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { Rows } from '../../ui/Rows.tsx'
@@ -33,7 +33,7 @@ function Mine() {
   const t = useT()
   return (
     <Page title={t('mobile.dues.mine')} back="/me/life">
-      <Asked asked={useOperation(getMyDues, {})}>
+      <QueryBoundary asked={useOperation(getMyDues, {})}>
         {({ account, publications, ...branch }) => (
           <div className="dues stack">
             {account === null ? <p className="nothing">{t('dues.noMember')}</p> : <Own account={account} {...branch} />}
@@ -42,7 +42,7 @@ function Mine() {
             ))}
           </div>
         )}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }

@@ -5,21 +5,21 @@ import { openCase, openMyCase } from '#contract/core/cases'
 import type { ReturnsOf } from '#contract/operation'
 import { listProposals } from '#contract/membership/transfers'
 import { newId } from '../../../shared/device.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
 import '../../../shared/membership/transfers/translations.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Facts } from '../../ui/Facts.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 
 export function Proposals() {
   const t = useT()
   return (
     <Page title={t('transfers.proposed.title')} back="/">
-      <Asked asked={useOperation(listProposals, {})}>
+      <QueryBoundary asked={useOperation(listProposals, {})}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('transfers.proposed.none')} />
@@ -32,14 +32,14 @@ export function Proposals() {
             </>
           )
         }
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }
 
 function Proposal({ name, branchId, to, asksAddressee, why, opening }: ReturnsOf<typeof listProposals>['items'][number]) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const [, navigate] = useLocation()
   const [caseId] = useState(newId)
   const [addressee, setAddressee] = useState('')
@@ -55,7 +55,7 @@ function Proposal({ name, branchId, to, asksAddressee, why, opening }: ReturnsOf
       <Facts
         rows={[
           [t('transfers.proposed.member'), name],
-          [t('transfers.proposed.to'), say(to)],
+          [t('transfers.proposed.to'), localize(to)],
         ]}
       />
       {asksAddressee && (
@@ -66,8 +66,8 @@ function Proposal({ name, branchId, to, asksAddressee, why, opening }: ReturnsOf
         </Field>
       )}
       <p>{t('transfers.proposed.means')}</p>
-      <p className="note">{say(why)}</p>
-      <Wrong problem={problem} />
+      <p className="note">{localize(why)}</p>
+      <ErrorMessage problem={problem} />
       <button type="button" className="button wide" disabled={busy} onClick={() => void ask().catch(() => {})}>
         {t('transfers.proposed.ask')}
       </button>

@@ -39,7 +39,7 @@ export function AreaSearch({ label, hint, exact = false, wholeProvince = false, 
   const served = wholeProvince ? undefined : (region?.served ?? undefined)
   const offline = served === undefined || served.code.endsWith('0000000000') ? (region?.divisions ?? []) : [served]
   const choices = offline.map((area) => ({ value: area.code, name: divisionName(area) }))
-  const asked = useOperation(
+  const request = useOperation(
     searchAreas,
     { query: { q: words, within: served?.code, limit: mostFinds } },
     { enabled: words !== '', keep: true },
@@ -47,14 +47,14 @@ export function AreaSearch({ label, hint, exact = false, wholeProvince = false, 
   // Of a form that came back only the code is known.
   const unnamed = place?.name === ''
   const known = useOperation(getArea, { params: { code: wholeCode(place?.code ?? '') } }, { enabled: unnamed })
-  const away = asked.error?.code === 'OFFLINE' && asked.data === undefined
+  const away = request.error?.code === 'OFFLINE' && request.data === undefined
   const chosen = place === undefined ? undefined : unnamed ? ((known.data && trailOf(known.data.name, known.data.trail)) ?? '') : place.name
   return (
     <>
       <Finder
         label={label}
         hint={away && onSought ? t('reports.where.later') : (hint ?? t('mobile.floating.area.hint'))}
-        wrong={wrong ?? (away && exact && !onSought ? asked.error?.message : undefined)}
+        wrong={wrong ?? (away && exact && !onSought ? request.error?.message : undefined)}
         chosen={chosen}
         onOther={() => onChange(undefined)}
         emptyText={served && t('mobile.floating.area.notServed', { name: served.shortName })}
@@ -66,7 +66,7 @@ export function AreaSearch({ label, hint, exact = false, wholeProvince = false, 
         finds={
           words === ''
             ? undefined
-            : asked.data?.items.map(({ code, name, trail }) => ({
+            : request.data?.items.map(({ code, name, trail }) => ({
                 key: code,
                 name,
                 note: trail.map((above) => above.name).join(' › '),

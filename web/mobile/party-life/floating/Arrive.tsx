@@ -6,10 +6,10 @@ import { listHosts } from '#contract/party-life/hosts'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { today } from '../../ui/days.ts'
 import { Page } from '../../ui/Page.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { useRefused } from '../../portal/sync/useRefused.ts'
 import { HostFacts } from './Hosts.tsx'
 import { Written } from './Out.tsx'
@@ -17,11 +17,11 @@ import type { MyFloating } from './words.ts'
 
 export function Arrive({ hostId }: { hostId: string }) {
   const t = useT()
-  const asked = useOperation(getMyFloating, {})
+  const request = useOperation(getMyFloating, {})
   return (
     <Page title={t('mobile.floating.step.REPORT_IN')} back="/floating/hosts">
       <Written />
-      <Asked asked={asked}>{(my) => <Here my={my} hostId={hostId} />}</Asked>
+      <QueryBoundary asked={request}>{(my) => <Here my={my} hostId={hostId} />}</QueryBoundary>
     </Page>
   )
 }
@@ -53,7 +53,7 @@ function Here({ my: { registration }, hostId }: { my: MyFloating; hostId: string
       {mayReport ? (
         <>
           <p className="quiet">{t('mobile.floating.arrive.follows')}</p>
-          <Wrong problem={problem} />
+          <ErrorMessage problem={problem} />
           <button type="button" className="button wide" disabled={busy} onClick={report}>
             {t('mobile.floating.arrive.here')}
           </button>

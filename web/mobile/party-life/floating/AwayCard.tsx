@@ -1,13 +1,13 @@
 /** For somebody away: where it stands, what comes next, and the pass, from the first page. */
 import { Link } from 'wouter'
 import { floatStateWords, isAway } from '#rules'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { byUrgency, nextNameOf, nextOf, type Registration } from './words.ts'
 
 export function AwayCard({ registration }: { registration: Registration }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   if (!isAway(registration.state)) return null
   const late = byUrgency(registration.clocks).find((clock) => clock.late)
   return (
@@ -17,13 +17,13 @@ export function AwayCard({ registration }: { registration: Registration }) {
         <h3>
           <Link href="/floating" className="year-link">
             <span>
-              {[registration.destinationName, say(floatStateWords[registration.state])].filter((part) => part !== '').join(' · ')}
+              {[registration.destinationName, localize(floatStateWords[registration.state])].filter((part) => part !== '').join(' · ')}
             </span>
             <Icon name="forward" />
           </Link>
         </h3>
         <p className={late === undefined ? 'quiet' : 'late'}>
-          {late === undefined ? t(`mobile.floating.next.${nextNameOf(registration)}`, nextOf(registration)) : say(late.sentence)}
+          {late === undefined ? t(`mobile.floating.next.${nextNameOf(registration)}`, nextOf(registration)) : localize(late.sentence)}
         </p>
         <div className="card-acts">
           {registration.may.includes('REPORT_IN') ? (

@@ -1,7 +1,7 @@
 /** How one stands to what the branch at home asks: what was attended at the host counts at home, each with the sentence and its article. */
 import { useState } from 'react'
 import { segmentKinds } from '#contract/party-life/meetings'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { today } from '../../ui/days.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { periodName } from '../../../shared/period.ts'
@@ -15,7 +15,7 @@ const isPast = ({ credit, periodEnd }: Credit) => credit === 'OPEN' && periodEnd
 
 export function Credits({ credits }: { credits: readonly Credit[] }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const [asking, setAsking] = useState<Credit>()
   const line = ({ kind, period }: Credit) =>
     t('mobile.floating.credit.line', { kind: t(segmentKinds.words[kind]), period: periodName(period, t) })
@@ -35,7 +35,7 @@ export function Credits({ credits }: { credits: readonly Credit[] }) {
                 </button>
               </div>
               <p className="wait">{t('mobile.floating.credit.OPEN')}</p>
-              <p>{say(credit.sentence)}</p>
+              <p>{localize(credit.sentence)}</p>
             </li>
           ))}
         </ul>

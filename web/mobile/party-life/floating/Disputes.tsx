@@ -5,12 +5,12 @@ import { showDay } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Field } from '../../ui/Field.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import type { Participation } from './words.ts'
 
 export function Disputes({ organisationId }: { organisationId: string }) {
-  const asked = useOperation(listParticipations, { params: { organisationId }, query: { disputed: 'true' } })
-  const here = (asked.data?.items ?? []).filter(({ hostId, homeId }) => (hostId ?? homeId) === organisationId)
+  const request = useOperation(listParticipations, { params: { organisationId }, query: { disputed: 'true' } })
+  const here = (request.data?.items ?? []).filter(({ hostId, homeId }) => (hostId ?? homeId) === organisationId)
   return here.map((one) => <Dispute key={one.id} organisationId={organisationId} participation={one} />)
 }
 
@@ -33,7 +33,7 @@ function Dispute({ organisationId, participation }: { organisationId: string; pa
       <Field label={t('mobile.floating.turns.answer')} wrong={problem?.of('body.text')}>
         {(attributes) => <input {...attributes} maxLength={200} value={text} onChange={(event) => setText(event.target.value)} />}
       </Field>
-      <Wrong problem={problem} except={['body.text']} />
+      <ErrorMessage problem={problem} except={['body.text']} />
       <div className="card-acts">
         <button type="button" className="button small" disabled={busy || text.trim() === ''} onClick={() => answer('CORRECTED')}>
           {t('mobile.floating.turns.CORRECTED')}

@@ -1,7 +1,7 @@
 /** 合我的班次: the parts of a week in which one is free. */
 import { useT } from '../../../shared/i18n.ts'
 import { Chips } from '../../ui/Chips.tsx'
-import { Sheet } from '../../ui/Sheet.tsx'
+import { BottomSheet } from '../../ui/Sheet.tsx'
 import { type FreeTime, parts, weekdays } from './freeTimes.ts'
 
 interface FreeTimesSheetProps {
@@ -13,7 +13,7 @@ interface FreeTimesSheetProps {
 export function FreeTimesSheet({ free, onChange, onClose }: FreeTimesSheetProps) {
   const t = useT()
   return (
-    <Sheet title={t('mobile.floating.free.title')} onClose={onClose}>
+    <BottomSheet title={t('mobile.floating.free.title')} onClose={onClose}>
       <p>{t('mobile.floating.free.about')}</p>
       <p className="note ok">{t('mobile.floating.free.private')}</p>
       {weekdays.map((day) => {
@@ -34,6 +34,6 @@ export function FreeTimesSheet({ free, onChange, onClose }: FreeTimesSheetProps)
       <button type="button" className="button wide" onClick={onClose}>
         {t('mobile.floating.free.done')}
       </button>
-    </Sheet>
+    </BottomSheet>
   )
 }

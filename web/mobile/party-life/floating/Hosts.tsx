@@ -30,7 +30,7 @@ export function Hosts() {
   const near = useRegion()?.divisions.find(({ code }) => registration?.destination.areaCode.startsWith(beginOf(code)))
   const place = chosen ?? (near === undefined ? 'none' : { code: near.code, name: divisionName(near) })
   const areaCode = place === 'none' ? undefined : beginOf(place.code).slice(0, countyDigits)
-  const asked = useOperation(listHosts, { query: { areaCode, q: q.trim() } }, { enabled: !my.isLoading, keep: true })
+  const request = useOperation(listHosts, { query: { areaCode, q: q.trim() } }, { enabled: !my.isLoading, keep: true })
   const mayReport = registration?.may.includes('REPORT_IN') === true
   return (
     <Page title={t('mobile.floating.hosts.title')} back="/floating">
@@ -54,13 +54,14 @@ export function Hosts() {
           )}
         </Field>
       </section>
-      {asked.data === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
-      {asked.data !== undefined && (
+      {request.data === undefined &&
+        (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
+      {request.data !== undefined && (
         <>
           <p className="quiet" role="status">
-            {t('mobile.floating.hosts.count', { count: asked.data.items.length })}
+            {t('mobile.floating.hosts.count', { count: request.data.items.length })}
           </p>
-          {asked.data.items.length === 0 && (
+          {request.data.items.length === 0 && (
             <Empty text={t('mobile.floating.hosts.empty')}>
               {place !== 'none' && (
                 <button type="button" className="button outline" onClick={() => setChosen('none')}>
@@ -69,7 +70,7 @@ export function Hosts() {
               )}
             </Empty>
           )}
-          {asked.data.items.map((host) => (
+          {request.data.items.map((host) => (
             <HostCard key={host.organisationId} host={host} mayReport={mayReport} isMine={registration?.hostId === host.organisationId} />
           ))}
         </>

@@ -4,11 +4,11 @@ import { Link } from 'wouter'
 import { attendanceStates, gatheringModes, segmentKinds } from '#contract/party-life/meetings'
 import { getMyMonth } from '#contract/party-life/participations'
 import { dayOf, showTime } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { addMonths, showMonth, showShortDay, today } from '../../ui/days.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
@@ -24,7 +24,7 @@ export function Month() {
   const [month, setMonth] = useState(today().slice(0, 7))
   const [setting, setSetting] = useState(false)
   const { free, setFree } = useFreeTimes()
-  const asked = useOperation(getMyMonth, { params: { month } })
+  const request = useOperation(getMyMonth, { params: { month } })
   return (
     <Page title={t('mobile.floating.month.title')} back="/floating">
       <div className="month">
@@ -40,7 +40,7 @@ export function Month() {
         {t(free.length === 0 ? 'mobile.floating.free.set' : 'mobile.floating.free.change')}
       </button>
       {setting && <FreeTimesSheet free={free} onChange={setFree} onClose={() => setSetting(false)} />}
-      <Asked asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items, credits }) => (
           <>
             {items.length === 0 && <Empty text={t('mobile.floating.month.empty')} />}
@@ -63,7 +63,7 @@ export function Month() {
             )}
           </>
         )}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }
@@ -88,7 +88,7 @@ interface ItemCardProps {
 
 function ItemCard({ item, fitting, all }: ItemCardProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const { me } = useSession()
   const [asking, setAsking] = useState(false)
@@ -132,7 +132,7 @@ function ItemCard({ item, fitting, all }: ItemCardProps) {
               title: other?.title ?? '',
             })}
           </p>
-          <p className="quiet">{say(overlap.sentence)}</p>
+          <p className="quiet">{localize(overlap.sentence)}</p>
           <button type="button" className="text" onClick={() => setAsking(true)}>
             {t('mobile.duty.why')}
           </button>

@@ -6,21 +6,21 @@ import { getMyLetter } from '#contract/portal/papers'
 import { floatSteps, floatStateWords, isAway } from '#rules'
 import { callForFile } from '../../../shared/client.ts'
 import { showDay } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
 import { useOperation, useSending } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
-import { useElder } from '../../../shared/appearance.ts'
+import { useLargeText } from '../../../shared/appearance.ts'
 import { canShare, keepFile, shareFile, useFile } from '../../../shared/download.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { showShortDay, thisYear } from '../../ui/days.ts'
 import { Facts } from '../../ui/Facts.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
 import { Rows } from '../../ui/Rows.tsx'
 import { Why } from '../../ui/Why.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { useRefused } from '../../portal/sync/useRefused.ts'
 import { RegistrationForm } from './RegistrationForm.tsx'
 import { BackSheet, StepSheet } from './Steps.tsx'
@@ -29,9 +29,9 @@ import { byUrgency, type Clock, type MyFloating, nextNameOf, nextOf, type Regist
 export function Out() {
   const t = useT()
   const { me } = useSession()
-  const asked = useOperation(getMyFloating, {}, { enabled: me.member !== null })
+  const request = useOperation(getMyFloating, {}, { enabled: me.member !== null })
   // Of somebody away everything is kept here; who is not can still register, without a network too.
-  const unknown = asked.data === undefined && asked.error?.code === 'OFFLINE'
+  const unknown = request.data === undefined && request.error?.code === 'OFFLINE'
   return (
     <Page title={t('mobile.floating.title')} back="/me">
       {me.member === null ? (
@@ -42,7 +42,7 @@ export function Out() {
           {unknown ? (
             <Standing my={{ registration: null, homeId: me.member.organisationId, homeName: me.member.organisationName, contacts: [] }} />
           ) : (
-            <Asked asked={asked}>{(my) => <Standing my={my} />}</Asked>
+            <QueryBoundary asked={request}>{(my) => <Standing my={my} />}</QueryBoundary>
           )}
         </>
       )}
@@ -107,9 +107,9 @@ function Standing({ my }: { my: MyFloating }) {
 /** Where it stands, in words, and what happens next. */
 function Where({ registration }: { registration: Registration }) {
   const t = useT()
-  const say = useSay()
-  const elder = useElder()
-  const state = say(floatStateWords[registration.state])
+  const localize = useLocalize()
+  const elder = useLargeText()
+  const state = localize(floatStateWords[registration.state])
   const next = t(`mobile.floating.next.${nextNameOf(registration)}`, nextOf(registration))
   return (
     <section className={`card ${registration.state === 'LOST_CONTACT' ? 'late-edge' : 'ok-edge'}`} aria-label={t('mobile.floating.state')}>
@@ -130,7 +130,7 @@ function Letter() {
       <button type="button" className="button" disabled={taking !== undefined} onClick={() => take('')}>
         {t('mobile.floating.letter')}
       </button>
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
     </>
   )
 }
@@ -189,7 +189,7 @@ function Own({ my, registration }: { my: MyFloating; registration: Registration 
 /** What has a date: each asks for something, says by when, and opens into its article. */
 function Dated({ clocks }: { clocks: readonly Clock[] }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const [asking, setAsking] = useState<Clock>()
   if (clocks.length === 0) return null
@@ -208,7 +208,7 @@ function Dated({ clocks }: { clocks: readonly Clock[] }) {
                 {t('mobile.duty.why')}
               </button>
             </div>
-            <p>{say(clock.sentence)}</p>
+            <p>{localize(clock.sentence)}</p>
           </li>
         ))}
       </ul>
@@ -231,7 +231,7 @@ function Ways({ away }: { away: boolean }) {
 /** What is on record, as home and host see it too. */
 function About({ registration }: { registration: Registration }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const { destination, destinationName, hostName, branchName } = registration
   return (
@@ -254,7 +254,7 @@ function About({ registration }: { registration: Registration }) {
         />
         {registration.advice.map(({ ruleId, sentence }) => (
           <p key={ruleId} className="quiet">
-            {say(sentence)}
+            {localize(sentence)}
           </p>
         ))}
         <p className="note">{t('mobile.floating.same')}</p>
@@ -265,7 +265,7 @@ function About({ registration }: { registration: Registration }) {
 
 export function History({ registration }: { registration: Registration }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const entries = registration.entries.toSorted((one, other) => other.at.localeCompare(one.at))
   return (
@@ -276,7 +276,7 @@ export function History({ registration }: { registration: Registration }) {
           <li key={entry.id}>
             <time dateTime={entry.on}>{showShortDay(entry.on, language)}</time>
             <p>
-              <b>{say(floatSteps[entry.action])}</b> <span className="quiet">{entry.byName}</span>
+              <b>{localize(floatSteps[entry.action])}</b> <span className="quiet">{entry.byName}</span>
               {entry.how !== '' && <small>{t(`mobile.floating.how.${entry.how}`)}</small>}
               {entry.note !== '' && <small className="prose">{entry.note}</small>}
             </p>

@@ -4,7 +4,7 @@ import { floatReasons, registerMyself } from '#contract/party-life/floating'
 import { departureAdvice } from '#rules'
 import type { Problem } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -15,7 +15,7 @@ import { Choice } from '../../ui/Choice.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { People } from '../../ui/People.tsx'
 import { Why } from '../../ui/Why.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { type Refused, useRefused } from '../../portal/sync/useRefused.ts'
 import { DestinationFields, destinationOf, goingAgain, type Going, nowhere } from './DestinationFields.tsx'
 import { areaNameOf, type MyFloating, type Registration } from './words.ts'
@@ -133,7 +133,7 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
         </Field>
       </section>
       {outOn !== '' && <Advised outOn={outOn} expectedBackOn={expectedBackOn} fixed={going.fixed} />}
-      <Wrong problem={problem} except={fields} />
+      <ErrorMessage problem={problem} except={fields} />
       <button type="submit" className="button wide" disabled={busy || going.code === '' || outOn === ''}>
         {t(before === undefined ? 'mobile.floating.form.send' : 'mobile.floating.form.change')}
       </button>
@@ -147,7 +147,7 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
 /** What the rules advise for these answers, before they are sent. */
 function Advised(departure: Parameters<typeof departureAdvice>[0]) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const [asking, setAsking] = useState(false)
   const { me } = useSession()
   const { advice, ruleId, sentence } = departureAdvice(departure, me.member?.county ?? '')
@@ -159,7 +159,7 @@ function Advised(departure: Parameters<typeof departureAdvice>[0]) {
           {t('mobile.duty.why')}
         </button>
       </div>
-      <p className="quiet">{say(sentence)}</p>
+      <p className="quiet">{localize(sentence)}</p>
       {asking && <Why ruleId={ruleId} sentence={sentence} onClose={() => setAsking(false)} />}
     </section>
   )

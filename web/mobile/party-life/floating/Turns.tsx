@@ -6,7 +6,7 @@ import { type FloatTurn as FloatTurnShape, getRegistration, listFloatTurns, putR
 import { listMembers } from '#contract/directory/members'
 import { floatStateWords } from '#rules'
 import { newId } from '../../../shared/device.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
@@ -18,7 +18,7 @@ import { FormSheet } from '../../ui/FormSheet.tsx'
 import { OneOf } from '../../ui/OneOf.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { Sure } from '../../ui/Sure.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { Disputes } from './Disputes.tsx'
 import { History } from './Out.tsx'
 
@@ -29,7 +29,7 @@ export function Turns() {
   const t = useT()
   const search = useSearch()
   const { post } = useSession()
-  const say = useSay()
+  const localize = useLocalize()
   const writes = may(post, 'write:floating')
   const turns = useOperation(listFloatTurns, {}, { enabled: writes }).data?.items ?? []
   const organisationId = post?.organisationId ?? ''
@@ -40,7 +40,7 @@ export function Turns() {
       {writes && turns.length === 0 && <Empty text={t('mobile.floating.turns.none')} />}
       {turns.map((turn) => (
         <section key={turn.turn} aria-labelledby={turn.turn}>
-          <h2 id={turn.turn}>{say(turn.title)}</h2>
+          <h2 id={turn.turn}>{localize(turn.title)}</h2>
           {turn.turn === 'ANSWER' && <Disputes organisationId={organisationId} />}
           {(turn.turn === 'ANSWER' ? [] : turn.people).map((person) => (
             <article key={person.registrationId} className="card">
@@ -68,7 +68,7 @@ export function Turns() {
 
 /** Whom a notice speaks of: where they stand, and what they reported. Nothing, when they are not looked after from here any more. */
 function About({ organisationId, registrationId }: { organisationId: string; registrationId: string }) {
-  const say = useSay()
+  const localize = useLocalize()
   const { data: registration } = useOperation(getRegistration, { params: { organisationId, registrationId } })
   if (registration === undefined) return null
   const { name, state, destinationName, branchName, hostName } = registration
@@ -76,7 +76,7 @@ function About({ organisationId, registrationId }: { organisationId: string; reg
     <>
       <section className="card" aria-label={name}>
         <h2>{name}</h2>
-        <p>{[say(floatStateWords[state]), destinationName, branchName || hostName].filter((part) => part !== '').join(' · ')}</p>
+        <p>{[localize(floatStateWords[state]), destinationName, branchName || hostName].filter((part) => part !== '').join(' · ')}</p>
       </section>
       <History registration={registration} />
     </>
@@ -92,7 +92,7 @@ interface ThingProps {
 /** The one button; what a committee does needs the console. */
 function OneThing({ turn: { turn, side, act: word }, person, organisationId }: ThingProps) {
   const t = useT()
-  const act = useSay()(word)
+  const act = useLocalize()(word)
   const [stepId] = useState(newId)
   const [backId] = useState(newId)
   const [open, setOpen] = useState<'CONTACT' | 'RETURN'>()
@@ -109,7 +109,7 @@ function OneThing({ turn: { turn, side, act: word }, person, organisationId }: T
   const take = () => void run({ params: { organisationId, registrationId, stepId }, body: { ...step, on: today() } }).catch(() => {})
   return (
     <>
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       <div className="card-acts">
         {!isPaper && turn !== 'NAME_CONTACT' && side === 'OUT' && (
           <PhoneNumber organisationId={organisationId} memberId={memberId} title={act} />

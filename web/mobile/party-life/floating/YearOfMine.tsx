@@ -5,11 +5,11 @@ import { disputeParticipation, getMyLedger, participationStates } from '#contrac
 import { getMyFloating } from '#contract/party-life/floating'
 import { segmentKinds } from '#contract/party-life/meetings'
 import { showDay, showMoment } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { showShortDay, thisYear } from '../../ui/days.ts'
 import { Field } from '../../ui/Field.tsx'
 import { FormSheet } from '../../ui/FormSheet.tsx'
@@ -32,19 +32,19 @@ function yearsSince(outOn: string | undefined, shown: string): string[] {
 
 export function YearOfMine({ year }: { year: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const [, navigate] = useLocation()
   const my = useOperation(getMyFloating, {})
-  const asked = useOperation(getMyLedger, { params: { year } })
+  const request = useOperation(getMyLedger, { params: { year } })
   const years = yearsSince(my.data?.registration?.outOn, year)
-  const missing = asked.error?.code === 'NOT_FOUND'
+  const missing = request.error?.code === 'NOT_FOUND'
   return (
     <Page title={t('mobile.floating.year.title')} back="/floating">
       {years.length > 1 && <YearChoice year={year} years={years} onChange={(to) => navigate(`/floating/year/${to}`, { replace: true })} />}
       {missing ? (
         <Empty text={t('mobile.floating.year.none')} />
       ) : (
-        <Asked asked={asked}>
+        <QueryBoundary asked={request}>
           {(ledger) => (
             <>
               <Totals participations={ledger.participations} year={year} />
@@ -82,11 +82,11 @@ export function YearOfMine({ year }: { year: string }) {
               </section>
               <section aria-labelledby="dues">
                 <h2 id="dues">{t('mobile.floating.year.dues')}</h2>
-                <p className="card">{say(ledger.dues)}</p>
+                <p className="card">{localize(ledger.dues)}</p>
               </section>
             </>
           )}
-        </Asked>
+        </QueryBoundary>
       )}
     </Page>
   )

@@ -5,7 +5,7 @@ import { listGatherings, listMyGatherings, segmentKinds } from '#contract/party-
 import { isOver } from '#rules'
 import { dayOf } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useElder } from '../../../shared/appearance.ts'
+import { useLargeText } from '../../../shared/appearance.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty, Failed, Loading } from '../../../shared/states.tsx'
@@ -23,7 +23,7 @@ type Reach = 'branch' | 'mine'
 export function Meetings() {
   const t = useT()
   const language = useLanguage()
-  const elder = useElder()
+  const elder = useLargeText()
   const session = useSession()
   const { me, post } = session
   const plans = may(post, 'write:gathering', post?.organisationId)

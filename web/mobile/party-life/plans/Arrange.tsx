@@ -2,20 +2,20 @@
 import { useState } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import { putGathering } from '#contract/party-life/meetings'
-import { agendaFor, type ProposedAddition, type ProposedGathering, type Sentence } from '#rules'
+import { agendaFor, type ProposedAddition, type ProposedGathering, type LocalizedText } from '#rules'
 import { call } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { addToPlan } from '../../../shared/party-life/meetings/plan.ts'
-import { useWork } from '../../../shared/query.ts'
+import { useAsyncAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import { arrangeQuarter, arrangeYear, judge, type Kit, momentsOf, useYear, type YearOf } from '../../../shared/party-life/plans/basis.ts'
 import { may } from '../meetings/meeting/gathering.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { showShortDay, thisYear } from '../../ui/days.ts'
 import { Page } from '../../ui/Page.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import './year.css'
 
 export function Arrange() {
@@ -28,7 +28,7 @@ export function Arrange() {
   if (may(post, 'write:plan') && read.data !== undefined) return <Proposals title={heading} of={read.data} wholeYear={asked !== null} />
   return (
     <Page title={heading} back="/year">
-      {may(post, 'write:plan') ? <Asked asked={read}>{() => null}</Asked> : <Empty text={t('mobile.year.notYours')} />}
+      {may(post, 'write:plan') ? <QueryBoundary asked={read}>{() => null}</QueryBoundary> : <Empty text={t('mobile.year.notYours')} />}
     </Page>
   )
 }
@@ -53,7 +53,7 @@ const toggled = (ids: ReadonlySet<string>, id: string, is: boolean) => new Set(i
 
 function Proposals({ title: heading, of, wholeYear }: { title: string; of: YearOf; wholeYear: boolean }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const [, navigate] = useLocation()
   // What was proposed when the page was opened stays while it is edited, whatever arrives meanwhile.
   const [proposed] = useState(() => (wholeYear ? arrangeYear(of) : arrangeQuarter(of)))
@@ -61,15 +61,15 @@ function Proposals({ title: heading, of, wholeYear }: { title: string; of: YearO
   const [added] = useState(() => proposed.additions.map((each) => ({ ...withIds(each), id: each.gatheringId })))
   const [leftOut, setLeftOut] = useState<ReadonlySet<string>>(new Set())
   const [done, setDone] = useState<ReadonlySet<string>>(new Set())
-  const { run, busy, problem } = useWork(accept)
+  const { run, busy, problem } = useAsyncAction(accept)
   const isTaken = ({ id }: { id: string }) => !leftOut.has(id)
   const taken = items.filter(isTaken)
   const works = [
     ...taken.map((item) => ({ id: item.id, work: () => plan(item) })),
     ...added.filter(isTaken).map((item) => ({ id: item.id, work: () => addTo(item) })),
   ]
-  const agendaOf = (lines: readonly Sentence[], ids: readonly string[]) =>
-    lines.map((line, n) => ({ id: ids[n] ?? '', title: say(line), note: '' }))
+  const agendaOf = (lines: readonly LocalizedText[], ids: readonly string[]) =>
+    lines.map((line, n) => ({ id: ids[n] ?? '', title: localize(line), note: '' }))
 
   /** All at once: each is kept on this phone before the first has arrived, and is sent also when the page is closed. */
   async function accept(): Promise<void> {
@@ -85,7 +85,7 @@ function Proposals({ title: heading, of, wholeYear }: { title: string; of: YearO
 
   function plan(item: Item): Promise<unknown> {
     const { kit, segments, mode, place, groupId } = item
-    const title = kit === undefined ? say(item.title) : t('mobile.arrange.withKit', { title: say(item.title), kit: kit.title })
+    const title = kit === undefined ? localize(item.title) : t('mobile.arrange.withKit', { title: localize(item.title), kit: kit.title })
     const agenda = [...(kit?.agenda ?? []), ...agendaOf(linesOf(item), item.lineIds)]
     const params = { organisationId: of.organisationId, gatheringId: item.id }
     return call(putGathering, { params, body: { title, segments, agenda, mode, place, groupId, ...momentsOf(item) } })
@@ -107,7 +107,7 @@ function Proposals({ title: heading, of, wholeYear }: { title: string; of: YearO
       back="/year"
       foot={
         <>
-          <Wrong problem={problem} />
+          <ErrorMessage problem={problem} />
           <button
             type="button"
             className="button wide"
@@ -135,7 +135,7 @@ function Proposals({ title: heading, of, wholeYear }: { title: string; of: YearO
             <h2>{t('mobile.arrange.addTo', { title: item.title })}</h2>
             <Take taken={isTaken(item)} title={item.title} onTake={(is) => setLeftOut(toggled(leftOut, item.id, !is))} />
           </div>
-          <p className="quiet">{say(item.why)}</p>
+          <p className="quiet">{localize(item.why)}</p>
         </article>
       ))}
       {items.map((item) => (
@@ -151,7 +151,7 @@ function Proposals({ title: heading, of, wholeYear }: { title: string; of: YearO
       ))}
       {proposed.unmet.map((each) => (
         <p key={`${each.kind}${each.duty?.period ?? ''}`} className="card late-edge">
-          {say(each.why)}
+          {localize(each.why)}
         </p>
       ))}
     </Page>
@@ -169,9 +169,9 @@ interface ProposalProps {
 
 function Proposal({ of, item, others, taken, onTake, onChange }: ProposalProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
-  const title = say(item.title)
+  const title = localize(item.title)
   const { clashes, better } = judge(of, item, others)
   const isPast = item.day < of.today
   const calendar = of.calendar.find(({ day }) => day === item.day)
@@ -199,7 +199,7 @@ function Proposal({ of, item, others, taken, onTake, onChange }: ProposalProps) 
       </div>
       <p className="quiet">
         {showShortDay(item.day, language)}
-        {calendar !== undefined && ` · ${t('mobile.arrange.lunar', { lunar: say(calendar.lunar) })}`}
+        {calendar !== undefined && ` · ${t('mobile.arrange.lunar', { lunar: localize(calendar.lunar) })}`}
         {calendar?.market === true && ` · ${t('mobile.arrange.market')}`}
         {item.place !== '' && ` · ${item.place}`}
       </p>
@@ -216,11 +216,11 @@ function Proposal({ of, item, others, taken, onTake, onChange }: ProposalProps) 
           ))}
         </select>
       )}
-      <p>{say(item.why)}</p>
+      <p>{localize(item.why)}</p>
       {isPast && <p className="note late">{t('mobile.arrange.past')}</p>}
       {clashes.map(({ what, sentence }) => (
         <p key={what} className="note late">
-          {say(sentence)}
+          {localize(sentence)}
         </p>
       ))}
       {better !== undefined && (
@@ -236,7 +236,7 @@ function Proposal({ of, item, others, taken, onTake, onChange }: ProposalProps) 
             <li key={line.id}>{line.title}</li>
           ))}
           {linesOf(item).map((line) => (
-            <li key={line.zh}>{say(line)}</li>
+            <li key={line.zh}>{localize(line)}</li>
           ))}
         </ol>
       </details>

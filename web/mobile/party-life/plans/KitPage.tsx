@@ -13,12 +13,12 @@ import { Empty } from '../../../shared/states.tsx'
 import { useFile } from '../../../shared/download.ts'
 import { arrangeYear, dayOfRow, fixedDays, type Kit, momentsOf, useYear, type YearOf } from '../../../shared/party-life/plans/basis.ts'
 import { may, pathOf } from '../meetings/meeting/gathering.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { addDays, lastOf, today } from '../../ui/days.ts'
 import { Fields } from '../../ui/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import './year.css'
 
 export function KitPage({ kitId }: { kitId: string }) {
@@ -30,7 +30,7 @@ export function KitPage({ kitId }: { kitId: string }) {
   if (asked.data !== undefined && kit !== undefined) return <Shown of={asked.data} kit={kit} />
   return (
     <Page title={t('mobile.kit.title')} back="/year">
-      <Asked asked={asked}>{() => <Empty text={t('mobile.kit.gone')} />}</Asked>
+      <QueryBoundary asked={asked}>{() => <Empty text={t('mobile.kit.gone')} />}</QueryBoundary>
     </Page>
   )
 }
@@ -79,7 +79,7 @@ function Shown({ of, kit }: { of: YearOf; kit: Kit }) {
       foot={
         may(post, 'write:plan') && !over ? (
           <>
-            <Wrong problem={planning.problem} />
+            <ErrorMessage problem={planning.problem} />
             <button type="button" className="button wide" disabled={planning.busy} onClick={() => void plan().catch(() => {})}>
               {t('mobile.kit.plan')}
             </button>

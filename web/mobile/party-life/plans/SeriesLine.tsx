@@ -1,16 +1,16 @@
 /** A fixed day in one line: 每月5日 19:30 · 活动室. */
 import { seriesDayInWords } from '#rules'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import type { Basis } from '../../../shared/party-life/plans/basis.ts'
 
 export function SeriesLine({ series }: { series: Basis['series'][number] }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   return (
     <p>
       <b>{series.title}</b>{' '}
       <span className="quiet">
-        {say(seriesDayInWords(series.on))} {series.start}
+        {localize(seriesDayInWords(series.on))} {series.start}
         {series.place === '' ? '' : ` · ${series.place}`}
         {series.months.length < 12 && ` · ${t('mobile.year.months', { count: series.months.length })}`}
         {series.until !== null && ` · ${t('mobile.year.until', { day: series.until })}`}

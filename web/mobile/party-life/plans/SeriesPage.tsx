@@ -4,19 +4,19 @@ import { kindsHeldAt, segmentKinds } from '#contract/party-life/meetings'
 import { getPlanBasis, marketWishes, putMarketDays, putSeries } from '#contract/party-life/plans'
 import { marketInWords } from '#rules'
 import { newId } from '../../../shared/device.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { among, pathsOf, type Questions, useAnswers } from '../../../shared/questions.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import type { Basis } from '../../../shared/party-life/plans/basis.ts'
 import { may } from '../meetings/meeting/gathering.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Chips } from '../../ui/Chips.tsx'
 import { addDays, today } from '../../ui/days.ts'
 import { Fields } from '../../ui/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { SeriesLine } from './SeriesLine.tsx'
 import './year.css'
 
@@ -25,16 +25,16 @@ type Series = Basis['series'][number]
 export function SeriesPage() {
   const t = useT()
   const { post } = useSession()
-  const asked = useOperation(getPlanBasis, { params: { organisationId: post?.organisationId ?? '' }, query: {} })
+  const request = useOperation(getPlanBasis, { params: { organisationId: post?.organisationId ?? '' }, query: {} })
   const [editing, setEditing] = useState<Series | 'new'>()
-  if (asked.data !== undefined && editing !== undefined) {
+  if (request.data !== undefined && editing !== undefined) {
     const close = () => setEditing(undefined)
-    return <SeriesForm basis={asked.data} series={editing === 'new' ? undefined : editing} onClose={close} />
+    return <SeriesForm basis={request.data} series={editing === 'new' ? undefined : editing} onClose={close} />
   }
   return (
     <Page title={t('mobile.series.title')} back="/year">
       {may(post, 'write:plan') ? (
-        <Asked asked={asked}>
+        <QueryBoundary asked={request}>
           {(basis) => (
             <>
               {basis.series.map((series) => (
@@ -52,7 +52,7 @@ export function SeriesPage() {
               <MarketForm key={basis.version} basis={basis} />
             </>
           )}
-        </Asked>
+        </QueryBoundary>
       ) : (
         <Empty text={t('mobile.year.notYours')} />
       )}
@@ -145,7 +145,7 @@ function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
       back="/year/series"
       foot={
         <>
-          <Wrong problem={problem} except={['body.kinds', 'body.months', ...pathsOf(asks)]} />
+          <ErrorMessage problem={problem} except={['body.kinds', 'body.months', ...pathsOf(asks)]} />
           <div className="acts">
             <button type="button" className="button outline" onClick={onClose}>
               {t('mobile.series.back')}
@@ -210,7 +210,7 @@ function marketOf({ by, numbers, days, from }: Market): Basis['market'] {
 
 function MarketForm({ basis }: { basis: Basis }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { organisationId, market, marketWish, version } = basis
   const answers = useAnswers<Market>(() => ({
     by: market?.by ?? 'NONE',
@@ -229,7 +229,7 @@ function MarketForm({ basis }: { basis: Basis }) {
   return (
     <section className="card">
       <h2>{t('mobile.market.title')}</h2>
-      <p className="quiet">{market === null ? t('mobile.market.none') : say(marketInWords(market))}</p>
+      <p className="quiet">{market === null ? t('mobile.market.none') : localize(marketInWords(market))}</p>
       <Fields
         {...answers}
         asks={{
@@ -262,7 +262,7 @@ function MarketForm({ basis }: { basis: Basis }) {
           wish: by !== 'NONE' && { type: 'one of', label: t('mobile.market.wish'), options: marketWishes, spread: true },
         }}
       />
-      <Wrong problem={problem} except={by === 'EVERY' ? ['body.market.days', 'body.market.from'] : []} />
+      <ErrorMessage problem={problem} except={by === 'EVERY' ? ['body.market.days', 'body.market.from'] : []} />
       <button
         type="button"
         className="button outline"

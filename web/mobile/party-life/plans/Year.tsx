@@ -2,7 +2,7 @@
 import { useMemo, useState } from 'react'
 import { Link } from 'wouter'
 import { segmentKinds } from '#contract/party-life/meetings'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import {
@@ -17,7 +17,7 @@ import {
 } from '../../../shared/party-life/plans/basis.ts'
 import { may, pathOf } from '../meetings/meeting/gathering.ts'
 import { StateWord } from '../meetings/meeting/StateWord.tsx'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { showShortDay, showWeekday, thisYear } from '../../ui/days.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
@@ -48,7 +48,7 @@ export function Year() {
           <Icon name="forward" />
         </button>
       </div>
-      <Asked asked={asked}>{(of) => <Months of={of} writes={may(post, 'write:plan')} />}</Asked>
+      <QueryBoundary asked={asked}>{(of) => <Months of={of} writes={may(post, 'write:plan')} />}</QueryBoundary>
     </Page>
   )
 }
@@ -124,13 +124,13 @@ function Missing({ of }: { of: YearOf }) {
 
 function Month({ of, month }: { of: YearOf; month: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { rows, missing, kits, holidays } = monthIn(of, month)
   return (
     <section className="card" aria-label={t(`shared.period.m${month.slice(5) as '01'}`)}>
       <div className="apart">
         <h3>{t(`shared.period.m${month.slice(5) as '01'}`)}</h3>
-        {holidays.length > 0 && <span className="quiet">{holidays.map(say).join(' · ')}</span>}
+        {holidays.length > 0 && <span className="quiet">{holidays.map(localize).join(' · ')}</span>}
       </div>
       {rows.length === 0 && missing.length === 0 && <p className="quiet">{t('mobile.year.empty')}</p>}
       {rows.map((row) => (
@@ -156,7 +156,7 @@ function Month({ of, month }: { of: YearOf; month: string }) {
 
 function Line({ of, row }: { of: YearOf; row: GatheringRow }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const day = dayOfRow(row)
   const { clashes, better } = judgeRow(of, row)
@@ -174,7 +174,7 @@ function Line({ of, row }: { of: YearOf; row: GatheringRow }) {
       </Link>
       {clashes[0] !== undefined && (
         <p className="note late">
-          {say(clashes[0].sentence)}
+          {localize(clashes[0].sentence)}
           {better !== undefined && (
             <>
               {' '}

@@ -6,12 +6,12 @@ import { putMyAssessment } from '#contract/party-life/reviews'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Empty, Loading } from '../../../shared/states.tsx'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Choice } from '../../ui/Choice.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { useSealedWord } from '../../ui/sealedWord.ts'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { type Grade, gradeOptions } from './words.ts'
 
 interface Written {
@@ -21,11 +21,11 @@ interface Written {
 
 export function Assessment() {
   const t = useT()
-  const asked = useOperation(getMyLife, {})
+  const request = useOperation(getMyLife, {})
   const draft = useSealedWord<Written & { year: string }>('assessment')
   return (
     <Page title={t('mobile.reviews.assess.title')} back="/reviews">
-      <Asked asked={asked}>
+      <QueryBoundary asked={request}>
         {({ review }) =>
           review?.may.includes('assess') !== true ? (
             <Empty text={t('mobile.reviews.step.over')} />
@@ -39,7 +39,7 @@ export function Assessment() {
             />
           )
         }
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }
@@ -87,7 +87,7 @@ function Form({ year, before, keep }: FormProps) {
         />
       </section>
       <p className="note">{t('mobile.reviews.assess.sealed')}</p>
-      <Wrong problem={problem} except={['body.text']} />
+      <ErrorMessage problem={problem} except={['body.text']} />
       <button type="submit" className="button wide" disabled={busy || text.trim() === ''}>
         {t('mobile.reviews.assess.send')}
       </button>

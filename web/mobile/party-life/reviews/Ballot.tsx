@@ -4,10 +4,10 @@ import { useLocation } from 'wouter'
 import { getMyLife } from '#contract/party-life/anniversaries'
 import { grades } from '#contract/party-life/reviews'
 import { useT } from '../../../shared/i18n.ts'
-import { useWork, useOperation } from '../../../shared/query.ts'
+import { useAsyncAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Choice } from '../../ui/Choice.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { Sure } from '../../ui/Sure.tsx'
@@ -18,9 +18,9 @@ import { type Grade, gradeOptions } from './words.ts'
 
 export function Ballot() {
   const t = useT()
-  const asked = useOperation(getMyLife, {})
+  const request = useOperation(getMyLife, {})
   return (
-    <Asked asked={asked}>
+    <QueryBoundary asked={request}>
       {({ organisationId, review }) =>
         review?.may.includes('cast') !== true ? (
           <Page title={t('mobile.reviews.ballot.title')} back="/reviews">
@@ -30,7 +30,7 @@ export function Ballot() {
           <Paper organisationId={organisationId ?? ''} review={review} />
         )
       }
-    </Asked>
+    </QueryBoundary>
   )
 }
 
@@ -48,7 +48,7 @@ function Paper({ organisationId, review }: PaperProps) {
   const t = useT()
   const [, navigate] = useLocation()
   const { accountId, member } = useSession().me
-  const { run, busy, problem } = useWork(castBallot)
+  const { run, busy, problem } = useAsyncAction(castBallot)
   const name = `${accountId} ${review.year}`
   const [chosen, setChosen] = useState(marked.get(name) ?? {})
   const [asking, setAsking] = useState(false)

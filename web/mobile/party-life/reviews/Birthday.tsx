@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { showDay } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
-import { Sheet } from '../../ui/Sheet.tsx'
+import { BottomSheet } from '../../ui/Sheet.tsx'
 import type { Life } from './life.ts'
 
 /** @param soon it is in this month */
@@ -24,10 +24,10 @@ export function Birthday({ birthday, soon }: { birthday: NonNullable<Life['birth
         {t('mobile.reviews.birthday.read')}
       </button>
       {reading && (
-        <Sheet title={t('mobile.reviews.birthday.oathTitle')} onClose={() => setReading(false)}>
+        <BottomSheet title={t('mobile.reviews.birthday.oathTitle')} onClose={() => setReading(false)}>
           <p className="oath">{t('mobile.reviews.birthday.oath')}</p>
           <ReadAloud text={t('mobile.reviews.birthday.oath')} />
-        </Sheet>
+        </BottomSheet>
       )}
     </section>
   )

@@ -11,12 +11,12 @@ import {
   putReview,
   reviewStates,
 } from '#contract/party-life/reviews'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { Lacking } from '../../../shared/party-life/reviews/Lacking.tsx'
 import { useAction, useOperation, useSending } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { showShortDay, thisYear, today } from '../../ui/days.ts'
 import { Field } from '../../ui/Field.tsx'
 import { Icon } from '../../ui/Icon.tsx'
@@ -24,7 +24,7 @@ import { Page } from '../../ui/Page.tsx'
 import { Switch } from '../../ui/Switch.tsx'
 import { Why } from '../../ui/Why.tsx'
 import { Sure } from '../../ui/Sure.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { may } from '../meetings/meeting/gathering.ts'
 import { type Review, useReviewYear } from './life.ts'
 
@@ -38,7 +38,7 @@ export function Branch() {
   const { all, year, begun } = useReviewYear(post)
   // A superior is asked by name of the branch.
   const of = new URLSearchParams(useSearch()).get('of')
-  const asked = useOperation(getReview, { params: { organisationId, year } }, { enabled: runs && begun })
+  const request = useOperation(getReview, { params: { organisationId, year } }, { enabled: runs && begun })
   if (!runs) {
     return (
       <Page title={t('mobile.reviews.branch.title')} back="/reviews">
@@ -57,9 +57,15 @@ export function Branch() {
   }
   return (
     <Page title={t('mobile.reviews.branch.title')} back="/reviews">
-      <Asked asked={all}>
-        {() => (begun ? <Asked asked={asked}>{(review) => <Running review={review} />}</Asked> : <Begin organisationId={organisationId} />)}
-      </Asked>
+      <QueryBoundary asked={all}>
+        {() =>
+          begun ? (
+            <QueryBoundary asked={request}>{(review) => <Running review={review} />}</QueryBoundary>
+          ) : (
+            <Begin organisationId={organisationId} />
+          )
+        }
+      </QueryBoundary>
       <section aria-labelledby="beside">
         <h2 id="beside">{t('mobile.reviews.branch.beside')}</h2>
         <ul className="rows card">
@@ -84,7 +90,7 @@ function Begin({ organisationId }: { organisationId: string }) {
   return (
     <section className="card">
       <p>{t('mobile.reviews.branch.notBegun', { year })}</p>
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       <button
         type="button"
         className="button wide"
@@ -147,7 +153,7 @@ function Preparation({ review }: { review: Review }) {
         ))}
       </div>
       <Lacking review={review} />
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
     </section>
   )
 }
@@ -160,7 +166,7 @@ function Opening({ review }: { review: Review }) {
   return (
     <section className="card">
       <p>{t('mobile.reviews.branch.opening', { count: review.people.length })}</p>
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       {review.may.includes('open') ? (
         <button
           type="button"
@@ -189,7 +195,7 @@ function Rating({ review }: { review: Review }) {
       <p>{t('mobile.reviews.branch.sofar', { assessed, tokens, ballots: ballots ?? '?', count: people.length })}</p>
       {ballots !== null && ballots < tokens && <p className="note">{t('mobile.reviews.branch.missing', { count: tokens - ballots })}</p>}
       <p className="quiet">{t('mobile.reviews.branch.paper')}</p>
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       {review.may.includes('count') ? (
         <div className="acts">
           <button type="button" className="button" disabled={busy} onClick={() => ask('count')}>
@@ -226,7 +232,7 @@ function Rating({ review }: { review: Review }) {
 
 function Opinions({ review }: { review: Review }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { run, problem } = useAction(closeReview)
   const busy = useSending()
   const [why, setWhy] = useState(false)
@@ -239,7 +245,7 @@ function Opinions({ review }: { review: Review }) {
     <section aria-labelledby="opinions">
       <h2 id="opinions">{t('mobile.reviews.branch.opinions')}</h2>
       <div className={quota.met ? 'card' : 'card late-edge'}>
-        <p>{say(quota.sentence)}</p>
+        <p>{localize(quota.sentence)}</p>
         <button type="button" className="text" onClick={() => setWhy(true)}>
           {t('mobile.duty.why')}
         </button>
@@ -253,7 +259,7 @@ function Opinions({ review }: { review: Review }) {
           </Link>
         </li>
       </ul>
-      <p className="note">{say(review.noDecision)}</p>
+      <p className="note">{localize(review.noDecision)}</p>
       {review.may.includes('close') && (
         <button type="button" className="button wide" disabled={busy} onClick={() => setClosing(true)}>
           {t('mobile.reviews.branch.close')}
@@ -278,7 +284,7 @@ function Opinions({ review }: { review: Review }) {
           <p>{t('shared.review.ending')}</p>
           <Lacking review={review} />
           {!quota.met && (
-            <Field label={t('mobile.reviews.branch.overReason')} hint={say(quota.sentence)} wrong={wrong}>
+            <Field label={t('mobile.reviews.branch.overReason')} hint={localize(quota.sentence)} wrong={wrong}>
               {(attributes) => (
                 <textarea {...attributes} rows={3} maxLength={500} value={overReason} onChange={({ target }) => setReason(target.value)} />
               )}

@@ -5,13 +5,13 @@ import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { may } from '../meetings/meeting/gathering.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Choice } from '../../ui/Choice.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { FormSheet } from '../../ui/FormSheet.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { type Review, useReviewYear } from './life.ts'
 import { type Grade, gradeOptions } from './words.ts'
 
@@ -23,10 +23,10 @@ export function BranchPeople() {
   const [openId, setOpenId] = useState<string | null>(null)
   const organisationId = post?.organisationId ?? ''
   const { year, begun } = useReviewYear(post)
-  const asked = useOperation(getReview, { params: { organisationId, year } }, { enabled: begun })
+  const request = useOperation(getReview, { params: { organisationId, year } }, { enabled: begun })
   return (
     <Page title={t('mobile.reviews.branch.people')} back="/reviews/branch">
-      <Asked asked={asked}>
+      <QueryBoundary asked={request}>
         {(review) => {
           const open = review.people.find(({ memberId }) => memberId === openId)
           const writing = review.may.includes('opine')
@@ -46,7 +46,7 @@ export function BranchPeople() {
             </>
           )
         }}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }
@@ -122,7 +122,7 @@ function Opinion({ review, person, onClose }: { review: Review; person: Person; 
             {t('mobile.reviews.branch.openPapers')}
           </button>
           <p className="note">{t('mobile.reviews.branch.openNote')}</p>
-          <Wrong problem={papers.problem} />
+          <ErrorMessage problem={papers.problem} />
         </>
       ) : (
         <p className="prose">{assessment === '' ? t('mobile.reviews.branch.noAssessment') : assessment}</p>

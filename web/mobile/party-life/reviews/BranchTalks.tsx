@@ -2,25 +2,25 @@
 import { useState } from 'react'
 import { getMyLife, getPartyDays } from '#contract/party-life/anniversaries'
 import { listTalks, removeTalk } from '#contract/party-life/talks'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { may } from '../meetings/meeting/gathering.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { showShortDay, thisYear, today } from '../../ui/days.ts'
 import { Page } from '../../ui/Page.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { NoteTalk } from './NoteTalk.tsx'
 
 export function BranchTalks() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const { post } = useSession()
   const [adding, setAdding] = useState(false)
   const organisationId = post?.organisationId ?? ''
   const params = { organisationId }
-  const asked = useOperation(listTalks, { params, query: { year: thisYear() } }, { enabled: may(post, 'write:review') })
+  const request = useOperation(listTalks, { params, query: { year: thisYear() } }, { enabled: may(post, 'write:review') })
   const days = useOperation(getPartyDays, { params, query: { month: today().slice(0, 7) } }, { enabled: may(post, 'write:review') })
   const people = useOperation(getMyLife, {}).data?.branch ?? []
   const removing = useAction(removeTalk)
@@ -34,15 +34,15 @@ export function BranchTalks() {
         </button>
       }
     >
-      <Asked asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items, asked: rules }) => (
           <>
             {rules.map((rule) => (
               <p key={rule.between} className={rule.met ? 'card ok-edge' : 'card late-edge'}>
-                {say(rule.sentence)}
+                {localize(rule.sentence)}
               </p>
             ))}
-            <Wrong problem={removing.problem} />
+            <ErrorMessage problem={removing.problem} />
             {items.length === 0 ? (
               <p className="nothing">{t('mobile.reviews.talk.noneBranch')}</p>
             ) : (
@@ -70,10 +70,10 @@ export function BranchTalks() {
             )}
           </>
         )}
-      </Asked>
+      </QueryBoundary>
       <section aria-labelledby="days">
         <h2 id="days">{t('mobile.reviews.birthday.month')}</h2>
-        <Asked asked={days}>
+        <QueryBoundary asked={days}>
           {({ birthdays, oaths }) => (
             <>
               {birthdays.length + oaths.length === 0 && <p className="nothing">{t('mobile.reviews.birthday.noneMonth')}</p>}
@@ -89,7 +89,7 @@ export function BranchTalks() {
               ))}
             </>
           )}
-        </Asked>
+        </QueryBoundary>
       </section>
       {adding && <NoteTalk people={people} organisationId={organisationId} onClose={() => setAdding(false)} />}
     </Page>

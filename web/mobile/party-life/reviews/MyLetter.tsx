@@ -1,21 +1,21 @@
 /** 反馈意见书: what the organisation tells me, with every correction beside what stood there before. */
 import { amendedFields, getMyLetter, grades } from '#contract/party-life/reviews'
 import { showDay, showMoment } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
 import { gradeOrText } from './words.ts'
 
 export function MyLetter({ year }: { year: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
-  const asked = useOperation(getMyLetter, { params: { year } })
+  const request = useOperation(getMyLetter, { params: { year } })
   return (
     <Page title={t('mobile.reviews.letter.of', { year })} back="/reviews">
-      <Asked asked={asked}>
+      <QueryBoundary asked={request}>
         {(letter) => (
           <>
             <section className="card letter">
@@ -26,8 +26,8 @@ export function MyLetter({ year }: { year: string }) {
                   : t('mobile.reviews.letter.grade', { name: letter.name, grade: t(grades.words[letter.grade]) })}
               </p>
               <p className="prose">{letter.opinion}</p>
-              <p className="quiet">{say(letter.peers)}</p>
-              <p className="quiet">{say(letter.masses)}</p>
+              <p className="quiet">{localize(letter.peers)}</p>
+              <p className="quiet">{localize(letter.masses)}</p>
               <p className="quiet">{showDay(letter.closedOn, language)}</p>
             </section>
             {letter.amendments.length > 0 && (
@@ -53,11 +53,11 @@ export function MyLetter({ year }: { year: string }) {
                 ))}
               </section>
             )}
-            <p className="note">{say(letter.noDecision)}</p>
-            <ReadAloud text={`${letter.opinion} ${say(letter.peers)} ${say(letter.masses)} ${say(letter.noDecision)}`} />
+            <p className="note">{localize(letter.noDecision)}</p>
+            <ReadAloud text={`${letter.opinion} ${localize(letter.peers)} ${localize(letter.masses)} ${localize(letter.noDecision)}`} />
           </>
         )}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }

@@ -8,7 +8,7 @@ import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import { may } from '../meetings/meeting/gathering.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { showShortDay, thisYear, today } from '../../ui/days.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
@@ -20,7 +20,7 @@ import { NoteTalk } from './NoteTalk.tsx'
 export function MyYear() {
   const t = useT()
   const { post } = useSession()
-  const asked = useOperation(getMyLife, {})
+  const request = useOperation(getMyLife, {})
   return (
     <Page title={t('mobile.reviews.title')} back="/me">
       {may(post, 'write:review') && (
@@ -36,9 +36,9 @@ export function MyYear() {
           </li>
         </ul>
       )}
-      <Asked asked={asked}>
+      <QueryBoundary asked={request}>
         {(life) => (life.organisationId === null ? <Empty text={t('mobile.reviews.noMember')} /> : <Mine life={life} />)}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }

@@ -4,8 +4,8 @@
  */
 import type { z } from 'zod'
 import { type BallotRows, boxOfAppraisal, getBox, putBallot, putMyToken } from '#contract/party-life/ballots'
-import { call, callAsNobody, Problem } from '../../../shared/client.ts'
-import { word } from '../../../shared/i18n.ts'
+import { call, callAnonymously, Problem } from '../../../shared/client.ts'
+import { translate } from '../../../shared/i18n.ts'
 import { passes } from '../../../shared/offline/transport.ts'
 import { SealedStore } from '../../../shared/offline/encryptedStore.ts'
 import type { Asking, Token } from './secrecy.ts'
@@ -46,7 +46,7 @@ type Cast = Pick<Kept, 'organisationId' | 'year' | 'rows' | 'people'> & { accoun
 /** Casts my ballot. Once I have my token it will get into the box, now or later. @throws Problem */
 export async function castBallot({ accountId, organisationId, year, rows, people }: Cast): Promise<void> {
   const name = nameOf(year)
-  const { boxId, publicKey } = await callAsNobody(getBox, { params: { organisationId, year } })
+  const { boxId, publicKey } = await callAnonymously(getBox, { params: { organisationId, year } })
   const { askAgain, askForToken } = await import('./secrecy.ts')
   const review = { organisationId, year }
   const before = await keptBallot(accountId, name)
@@ -67,7 +67,7 @@ async function handInOne(accountId: string, name: Name): Promise<void> {
   const { organisationId, year, rows, people } = ballot
   const params = { organisationId, year }
   try {
-    const box = await callAsNobody(getBox, { params })
+    const box = await callAnonymously(getBox, { params })
     if (box.boxId !== ballot.boxId) {
       const { askAgain } = await import('./secrecy.ts')
       const { token: _old, handedIn: _before, ...rest } = ballot
@@ -77,7 +77,7 @@ async function handInOne(accountId: string, name: Name): Promise<void> {
     if (ballot.handedIn === true) return
     const token = ballot.token ?? (await takeToken(accountId, name, ballot))
     const { sealBallot } = await import('./secrecy.ts')
-    await callAsNobody(putBallot, { params, body: { token, sealed: await sealBallot(rows, people, box.sealTo) } })
+    await callAnonymously(putBallot, { params, body: { token, sealed: await sealBallot(rows, people, box.sealTo) } })
     await keep(accountId, name, { ...ballot, token, handedIn: true })
   } catch (error) {
     if (error instanceof Problem && passes(error)) return
@@ -97,7 +97,7 @@ async function takeToken(accountId: string, name: Name, ballot: Kept): Promise<T
           body,
         })
   const token = tokenOf(ballot, ballot.asking, given)
-  if (token === undefined) throw new Problem('TOKEN_UNLIKE_OTHERS', 0, word('mobile.reviews.ballot.unlikeOthers'))
+  if (token === undefined) throw new Problem('TOKEN_UNLIKE_OTHERS', 0, translate('mobile.reviews.ballot.unlikeOthers'))
   await keep(accountId, name, { ...ballot, token })
   return token
 }

@@ -1,6 +1,6 @@
 /** An article: large or small as one likes, read aloud by the voice of the phone. */
 import { useState } from 'react'
-import { keep, kept } from '../../../shared/device.ts'
+import { saveLocal, loadLocal } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { Choice } from '../../ui/Choice.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
@@ -9,7 +9,7 @@ import type { Part } from './store.ts'
 const sizes = ['M', 'L', 'XL'] as const
 type Size = (typeof sizes)[number]
 
-const keptSize = (): Size => sizes.find((size) => size === kept('study.text')) ?? 'M'
+const keptSize = (): Size => sizes.find((size) => size === loadLocal('study.text')) ?? 'M'
 
 export function Article({ part }: { part: Pick<Part, 'text' | 'title'> }) {
   const t = useT()
@@ -27,7 +27,7 @@ export function Article({ part }: { part: Pick<Part, 'text' | 'title'> }) {
         value={size}
         options={sizes.map((value) => ({ value, name: t(`mobile.study.size.${value}`) }))}
         onChange={(to) => {
-          keep('study.text', to)
+          saveLocal('study.text', to)
           setSize(to)
         }}
       />

@@ -8,7 +8,7 @@ import { useAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { may } from '../meetings/meeting/gathering.ts'
 import { Fields } from '../../ui/Fields.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 
 export function Ask({ packId }: { packId: string | null }) {
   const t = useT()
@@ -55,7 +55,7 @@ export function Ask({ packId }: { packId: string | null }) {
           },
         }}
       />
-      <Wrong problem={asking.problem} except={['body.text']} />
+      <ErrorMessage problem={asking.problem} except={['body.text']} />
       <p className="saved" role="status">
         {sent && (
           <>

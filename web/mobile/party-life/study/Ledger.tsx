@@ -3,44 +3,44 @@ import { useState } from 'react'
 import { Link } from 'wouter'
 import { getMyLedger, getMyLedgerPaper, studyForms } from '#contract/party-life/study'
 import { callForFile } from '../../../shared/client.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
 import { keepFile, useFile } from '../../../shared/download.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { showShortDay, thisYear } from '../../ui/days.ts'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
 import { Why } from '../../ui/Why.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { YearChoice } from '../../ui/YearChoice.tsx'
 import { showHours } from './words.ts'
 import './study.css'
 
 export function Ledger() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const now = thisYear()
   const years = [now, String(Number(now) - 1)]
   const [year, setYear] = useState(now)
   const [asking, setAsking] = useState(false)
-  const asked = useOperation(getMyLedger, { query: { year } })
+  const request = useOperation(getMyLedger, { query: { year } })
   return (
     <Page title={t('mobile.study.ledger')} back="/study">
       <YearChoice year={year} years={years} onChange={setYear} />
-      <Asked asked={asked}>
+      <QueryBoundary asked={request}>
         {(ledger) => (
           <>
             <section className="card" aria-label={t('mobile.study.ledger')}>
               <p className="study-hours">
                 <b>{showHours(ledger.learning.tenths)}</b> / {showHours(ledger.learning.requiredTenths)} {t('mobile.study.hours')}
               </p>
-              <p>{say(ledger.learning.sentence)}</p>
+              <p>{localize(ledger.learning.sentence)}</p>
               <button type="button" className="text more" onClick={() => setAsking(true)}>
                 {t('mobile.duty.why')}
               </button>
-              <ReadAloud text={say(ledger.learning.sentence)} />
+              <ReadAloud text={localize(ledger.learning.sentence)} />
             </section>
             {ledger.items.length === 0 ? (
               <Empty text={t('mobile.study.ledgerEmpty')} />
@@ -67,7 +67,7 @@ export function Ledger() {
             {asking && <Why ruleId={ledger.learning.ruleId} sentence={ledger.learning.sentence} onClose={() => setAsking(false)} />}
           </>
         )}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }
@@ -82,7 +82,7 @@ function Paper({ year }: { year: string }) {
 
   return (
     <>
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       <button type="button" className="button outline wide" disabled={taking !== undefined} onClick={() => take(year)}>
         {t('mobile.study.paper')}
       </button>

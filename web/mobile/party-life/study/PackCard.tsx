@@ -8,7 +8,7 @@ import { showDay } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { showSize } from '../../../shared/formatBytes.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { Sheet } from '../../ui/Sheet.tsx'
+import { BottomSheet } from '../../ui/Sheet.tsx'
 import { fetchPack, pause } from './downloads.ts'
 import { isFree } from './network.ts'
 import { keepPack } from './store.ts'
@@ -119,7 +119,7 @@ export function PackCard({ pack, kept, waits, alone = false, onChange, onDrop }:
         )}
       </div>
       {asking && (
-        <Sheet title={t('mobile.study.askTitle')} onClose={() => setAsking(false)}>
+        <BottomSheet title={t('mobile.study.askTitle')} onClose={() => setAsking(false)}>
           <p>{t(isFree() === false ? 'mobile.study.onData' : 'mobile.study.unknownNetwork', { size: showSize(pack.bytes) })}</p>
           <button type="button" className="button wide" onClick={fetchNow}>
             {t('mobile.study.fetchNow', { size: showSize(pack.bytes) })}
@@ -133,7 +133,7 @@ export function PackCard({ pack, kept, waits, alone = false, onChange, onDrop }:
               {t('mobile.study.later')}
             </button>
           )}
-        </Sheet>
+        </BottomSheet>
       )}
     </article>
   )

@@ -19,12 +19,12 @@ export function PackPage({ packId }: { packId: string }) {
   const t = useT()
   const { packs, again, drop } = useShelf()
   const kept = packs?.find(({ pack }) => pack.id === packId)
-  const asked = useOperation(getPack, { params: { packId } }, { enabled: packs !== undefined && kept === undefined })
-  const pack = kept?.pack ?? asked.data
+  const request = useOperation(getPack, { params: { packId } }, { enabled: packs !== undefined && kept === undefined })
+  const pack = kept?.pack ?? request.data
   if (pack === undefined) {
     return (
       <Page title={t('mobile.study.title')} back="/study">
-        {asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />}
+        {request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />}
       </Page>
     )
   }

@@ -8,10 +8,10 @@ import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import { may } from '../meetings/meeting/gathering.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Fields } from '../../ui/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { Ask } from './Ask.tsx'
 import './study.css'
 
@@ -26,7 +26,7 @@ export function Questions() {
   const mine = useOperation(listMyQuestions, {}, { enabled: !office })
   return (
     <Page title={t(office ? 'mobile.study.branchQuestions' : 'mobile.study.questions')} back="/study">
-      <Asked asked={office ? branch : mine}>
+      <QueryBoundary asked={office ? branch : mine}>
         {({ items }) => (
           <>
             {items.length === 0 && <Empty text={t(office ? 'mobile.study.noBranchQuestions' : 'mobile.study.noQuestions')} />}
@@ -35,7 +35,7 @@ export function Questions() {
             ))}
           </>
         )}
-      </Asked>
+      </QueryBoundary>
       <Ask packId={null} />
     </Page>
   )
@@ -82,7 +82,7 @@ function Answer({ questionId, organisationId }: { questionId: string; organisati
         wrong={(name) => answering.problem?.of(`body.${name}`)}
         asks={{ text: { type: 'text', label: t('mobile.study.answer'), longest: 2000, lines: 2 } }}
       />
-      <Wrong problem={answering.problem} except={['body.text']} />
+      <ErrorMessage problem={answering.problem} except={['body.text']} />
       <button type="submit" className="button small" disabled={answering.busy || answers.value.text.trim() === ''}>
         {t('mobile.study.sendAnswer')}
       </button>

@@ -17,10 +17,10 @@ import './study.css'
 export function Study() {
   const t = useT()
   const { me, post } = useSession()
-  const asked = useOperation(listPacks, { query: { limit: 200 } })
+  const request = useOperation(listPacks, { query: { limit: 200 } })
   const { packs, again, drop } = useShelf()
-  const offered = asked.data?.items
-  useForgetWithdrawn(asked.data, packs, drop)
+  const offered = request.data?.items
+  useForgetWithdrawn(request.data, packs, drop)
   const here = (packs ?? []).filter(({ pack }) => pack.expiresOn === null || pack.expiresOn >= today())
   const others = offered?.filter(({ id }) => here.every(({ pack }) => pack.id !== id)) ?? []
   return (
@@ -39,7 +39,7 @@ export function Study() {
       </section>
       <section aria-labelledby="offered-packs">
         <h2 id="offered-packs">{t('mobile.study.offered')}</h2>
-        {offered === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+        {offered === undefined && (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
         {offered?.length === 0 && <Empty text={t('mobile.study.noneOffered')} />}
         {offered !== undefined && offered.length > 0 && others.length === 0 && <p className="nothing">{t('mobile.study.allKept')}</p>}
         {others.map((pack) => (

@@ -9,7 +9,7 @@
  */
 import { getPack, getPartFile } from '#contract/party-life/study'
 import { addressOf, call, callerNow, Problem } from '../../../shared/client.ts'
-import { word } from '../../../shared/i18n.ts'
+import { translate } from '../../../shared/i18n.ts'
 import { hasRoom } from './network.ts'
 import { addPiece, bytesHere, dropPieces, fileOf, isSound, keepPack, type Pack, type Part } from './store.ts'
 
@@ -90,7 +90,8 @@ export async function fetchPack(accountId: string, packId: string): Promise<void
 
 function refusal(error: unknown): Pick<Download, 'state' | 'said'> {
   if (error instanceof Problem && error.code !== 'OFFLINE') return { state: 'FAILED', said: error.message }
-  if (error instanceof DOMException && error.name === 'QuotaExceededError') return { state: 'FAILED', said: word('mobile.study.noRoom') }
+  if (error instanceof DOMException && error.name === 'QuotaExceededError')
+    return { state: 'FAILED', said: translate('mobile.study.noRoom') }
   return { state: 'CUT', said: '' }
 }
 
@@ -112,7 +113,7 @@ async function fetchFiles(accountId: string, pack: Pack, signal: AbortSignal): P
     const file = await fileOf(accountId, pack.id, part)
     if (file === undefined || !(await isSound(file, part.sha256))) {
       await dropPieces(accountId, pack.id, part)
-      throw new Problem('DAMAGED', 0, word('mobile.study.damaged'))
+      throw new Problem('DAMAGED', 0, translate('mobile.study.damaged'))
     }
   }
 }

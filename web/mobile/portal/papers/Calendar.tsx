@@ -9,24 +9,24 @@ import { toBase64url } from '#pass'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Choice } from '../../ui/Choice.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 
 /** 32 random bytes as base64url. Made here, so that nobody but this phone and the calendar ever holds them. */
 const newSecret = (): string => toBase64url(crypto.getRandomValues(new Uint8Array(32)))
 
 export function Calendar() {
   const t = useT()
-  const asked = useOperation(listFeeds, {})
+  const request = useOperation(listFeeds, {})
   const [url, setUrl] = useState<string>()
   return (
     <Page title={t('mobile.calendar.title')} back="/me">
       <p className="quiet">{t('mobile.calendar.about')}</p>
       {url === undefined ? <Making onMade={setUrl} /> : <Made url={url} onDone={() => setUrl(undefined)} />}
-      <Asked asked={asked}>{({ items }) => <Kept items={items} />}</Asked>
+      <QueryBoundary asked={request}>{({ items }) => <Kept items={items} />}</QueryBoundary>
     </Page>
   )
 }
@@ -61,7 +61,7 @@ function Making({ onMade }: { onMade: (url: string) => void }) {
       <Field label={t('mobile.calendar.label')} wrong={problem?.of('body.label')}>
         {(attributes) => <input {...attributes} value={label} maxLength={40} onChange={(event) => setLabel(event.target.value)} />}
       </Field>
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       <button type="button" className="button wide" disabled={busy} onClick={make}>
         {t('mobile.calendar.makeIt')}
       </button>
@@ -138,7 +138,7 @@ function Kept({ items }: { items: readonly z.output<typeof Feed>[] }) {
           </li>
         ))}
       </ul>
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
     </section>
   )
 }

@@ -6,7 +6,7 @@ import { type PaperKind, papersOf } from '../../../shared/party-life/meetings/pa
 import { canShare, keepFile, shareFile, useFile } from '../../../shared/download.ts'
 import type { Gathering } from '../../party-life/meetings/meeting/gathering.ts'
 import { Icon } from '../../ui/Icon.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 
 export function TakeAway({ gathering }: { gathering: Gathering }) {
   const t = useT()
@@ -41,7 +41,7 @@ export function TakeAway({ gathering }: { gathering: Gathering }) {
         ))}
       </ul>
       <p className="quiet">{t(canShare() ? 'mobile.papers.share' : 'mobile.papers.keep')}</p>
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
     </section>
   )
 }

@@ -3,22 +3,23 @@ import type { z } from 'zod'
 import { attendanceStates } from '#contract/party-life/meetings'
 import { type Conflict as ConflictShape, listConflicts, settleConflict } from '#contract/portal/sync'
 import { showMoment } from '../../../shared/dates.ts'
-import { type Language, useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { type Language, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Empty, Failed, Loading } from '../../../shared/states.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 
 type Conflict = z.output<typeof ConflictShape>
 
 export function Conflicts({ organisationId }: { organisationId: string }) {
   const t = useT()
-  const asked = useOperation(listConflicts, { params: { organisationId } })
+  const request = useOperation(listConflicts, { params: { organisationId } })
   return (
     <Page title={t('mobile.sync.conflicts')} back="/sync">
-      {asked.data === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
-      {asked.data?.items.length === 0 && <Empty text={t('mobile.sync.noConflicts')} />}
-      {asked.data?.items.map((conflict) => (
+      {request.data === undefined &&
+        (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
+      {request.data?.items.length === 0 && <Empty text={t('mobile.sync.noConflicts')} />}
+      {request.data?.items.map((conflict) => (
         <Decide key={conflict.id} conflict={conflict} />
       ))}
     </Page>
@@ -27,7 +28,7 @@ export function Conflicts({ organisationId }: { organisationId: string }) {
 
 function Decide({ conflict }: { conflict: Conflict }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const { run, busy, problem } = useAction(settleConflict)
   const { organisationId, id: conflictId, mine, theirs, byName, deviceAt } = conflict
@@ -35,12 +36,12 @@ function Decide({ conflict }: { conflict: Conflict }) {
   return (
     <article className="card">
       <h2>{conflict.recordTitle}</h2>
-      <p className="quiet">{say(conflict.fieldName)}</p>
+      <p className="quiet">{localize(conflict.fieldName)}</p>
       <h3>{t('mobile.sync.theirs')}</h3>
       <Value value={theirs} language={language} />
       <h3>{t('mobile.sync.mine', { name: byName, time: showMoment(deviceAt, language) })}</h3>
       <Value value={mine} language={language} />
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       <div className="card-acts">
         <button type="button" className="button outline small" disabled={busy} onClick={() => settle('THEIRS')}>
           {t('mobile.sync.keepTheirs')}

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { Link } from 'wouter'
 import { outcomes } from '#contract/portal/sync'
 import { dayOf, showDay, showMoment } from '../../../shared/dates.ts'
-import { type Language, useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { type Language, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import type { Told, Waiting } from '../../../shared/offline/exchange.ts'
 import { readTold, sync } from '../../../shared/offline/offline.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
@@ -146,10 +146,10 @@ function Became({ told: { act, receipt } }: { told: Told }) {
 
 /** Why, once: at the fields where they are named, in one sentence otherwise. */
 function Why({ receipt: { problem, said } }: { receipt: Told['receipt'] }) {
-  const say = useSay()
+  const localize = useLocalize()
   const title = problem === null ? said : problem.title
   if (problem !== null && problem.fields.length > 0) return problem.fields.map(({ path, message }) => <p key={path}>{message}</p>)
-  return title === null ? null : <p>{say(title)}</p>
+  return title === null ? null : <p>{localize(title)}</p>
 }
 
 /** 2 天, 3 小时, 20 分钟: by how much the clock is off, in the largest unit that is whole. */

@@ -13,7 +13,7 @@ export function showAsOf(moment: string, language: Language, t: Words): string {
     : showMoment(moment, language)
 }
 
-export function TruthLine() {
+export function SyncStatusBar() {
   const t = useT()
   const language = useLanguage()
   useKeeping()

@@ -6,16 +6,16 @@ import { listMySavings } from '#contract/public-services/savings'
 import { call } from '../../../shared/client.ts'
 import { showDay } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useElder } from '../../../shared/appearance.ts'
-import { useOperation, useWork } from '../../../shared/query.ts'
+import { useLargeText } from '../../../shared/appearance.ts'
+import { useOperation, useAsyncAction } from '../../../shared/query.ts'
 import { arithmeticOf, confidenceOf, inYuan } from '../../../shared/public-services/ratings/translations.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Chips } from '../../ui/Chips.tsx'
 import { Choice } from '../../ui/Choice.tsx'
 import { Fields } from '../../ui/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 
 type Rating = ReturnsOf<typeof getRating>
 type Given = BodyOf<typeof putRating>
@@ -23,13 +23,15 @@ type Given = BodyOf<typeof putRating>
 export function RateByLink({ caseId }: { caseId: string }) {
   const t = useT()
   const held = { params: { caseId }, secret: window.location.hash.slice(1) }
-  const asked = useOperation(getRating, held, { enabled: held.secret !== '' })
+  const request = useOperation(getRating, held, { enabled: held.secret !== '' })
   return (
     <Page title={t('ratings.title')} back="/">
-      {held.secret === '' || (asked.error !== null && [400, 404].includes(asked.error.status)) ? (
+      {held.secret === '' || (request.error !== null && [400, 404].includes(request.error.status)) ? (
         <p className="card">{t('ratings.gone')}</p>
       ) : (
-        <Asked asked={asked}>{(rating) => <Stands rating={rating} send={(body) => call(putRating, { ...held, body })} />}</Asked>
+        <QueryBoundary asked={request}>
+          {(rating) => <Stands rating={rating} send={(body) => call(putRating, { ...held, body })} />}
+        </QueryBoundary>
       )}
     </Page>
   )
@@ -83,12 +85,12 @@ function Stands({ rating, send }: StandsProps) {
 
 function Form({ rating: { words, until, offices, canRing }, send }: StandsProps) {
   const t = useT()
-  const elder = useElder()
+  const elder = useLargeText()
   const language = useLanguage()
   const [level, setLevel] = useState<Given['level'] | ''>('')
   const [reasons, setReasons] = useState<Given['reasons']>([])
   const [more, setMore] = useState({ words: '', officeId: offices[0]?.id ?? '', mayRing: false })
-  const sending = useWork(send)
+  const sending = useAsyncAction(send)
   const bad = isBad(level)
   const question = t('ratings.asked', { what: t(words) })
   const free = t('ratings.free', { day: showDay(until ?? '', language) })
@@ -141,7 +143,7 @@ function Form({ rating: { words, until, offices, canRing }, send }: StandsProps)
         />
       )}
       <p className="note">{bad ? t(more.mayRing ? 'ratings.known' : 'ratings.unknown') : free}</p>
-      <Wrong problem={sending.problem} />
+      <ErrorMessage problem={sending.problem} />
       {level !== '' && (
         <button type="submit" className="button wide" disabled={sending.busy}>
           {t('ratings.send')}

@@ -16,18 +16,18 @@ import { call, callForFile } from '../../../shared/client.ts'
 import { CodePicture } from '../../../shared/CodePicture.tsx'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { useElder } from '../../../shared/appearance.ts'
+import { useLargeText } from '../../../shared/appearance.ts'
 import { platformOrigin } from '../../../shared/origin.ts'
-import { useOperation, useSending, useWork } from '../../../shared/query.ts'
+import { useOperation, useSending, useAsyncAction } from '../../../shared/query.ts'
 import { nameOf } from '../../../shared/public-services/reports/marks.ts'
 import { BeforeAfter, LastSaid, Line } from '../../../shared/public-services/reports/Story.tsx'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Fields } from '../../ui/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
 import { Rows } from '../../ui/Rows.tsx'
 import { Sure } from '../../ui/Sure.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { Photos } from './Photos.tsx'
 import { drop, newSecret, put, type Shot, type Token, usePocket, withFiles } from './reportStore.ts'
 
@@ -109,14 +109,14 @@ export function Followed({ token }: { token: Token }) {
           )}
         </section>
       ) : (
-        <Asked asked={asked}>
+        <QueryBoundary asked={asked}>
           {(shown) => (
             <>
               <Stands token={token} report={shown} />
               <Keeping token={token} report={shown} onForget={forget} />
             </>
           )}
-        </Asked>
+        </QueryBoundary>
       )}
       <Further />
     </Page>
@@ -125,7 +125,7 @@ export function Followed({ token }: { token: Token }) {
 
 function Stands({ token, report }: { token: Token; report: Report }) {
   const t = useT()
-  const elder = useElder()
+  const elder = useLargeText()
   const [step, setStep] = useState<Word['step']>()
   const { stateWords, now, late, phone, joined, others, said, unsealed } = report
   const fetch = (fileId: string) => callForFile(getFollowedFile, { params: { tokenId: token.id, fileId }, secret: token.secret })
@@ -182,7 +182,7 @@ function LastWord({ token: { id, secret }, step, onClose }: { token: Token; step
   const [entryId] = useState(newId)
   const [said, setSaid] = useState<Pick<Word, 'verdict' | 'note'>>({})
   const [photos, setPhotos] = useState<Shot[]>([])
-  const sending = useWork(() =>
+  const sending = useAsyncAction(() =>
     withFiles(photos, (fileIds) => call(answerReport, { params: { tokenId: id, entryId }, secret, body: { step, ...said, fileIds } })),
   )
   const busy = useSending()
@@ -228,8 +228,8 @@ function Keeping({ token, report, onForget }: { token: Token; report: Report; on
   const { fleeting } = usePocket()
   const warning = token.helped === true ? 'helped' : fleeting ? 'fleeting' : report.category === aboutPerson ? 'shared' : undefined
   const held = { params: { tokenId: token.id }, secret: token.secret }
-  const withdrawing = useWork(async () => onForget(`?withdrawn=${(await call(withdrawReport, held)).erased ? 'erased' : 'kept'}`))
-  const replacing = useWork(async () => {
+  const withdrawing = useAsyncAction(async () => onForget(`?withdrawn=${(await call(withdrawReport, held)).erased ? 'erased' : 'kept'}`))
+  const replacing = useAsyncAction(async () => {
     const secret = token.next ?? newSecret()
     await put({ ...token, next: secret })
     await call(replaceReportSecret, { ...held, body: { secret } })
@@ -250,7 +250,7 @@ function Keeping({ token, report, onForget }: { token: Token; report: Report; on
           <button type="button" className="text" onClick={() => setAsking('forget')}>
             {t('reports.link.forget')}
           </button>
-          <Wrong problem={replacing.problem} />
+          <ErrorMessage problem={replacing.problem} />
         </div>
       </details>
       <div className="apart">

@@ -4,7 +4,7 @@ import { Link } from 'wouter'
 import { listPublicReports } from '#contract/public-services/reports'
 import { aboutPerson } from '#procedures/reports'
 import { showDay } from '../../../shared/dates.ts'
-import { kept } from '../../../shared/device.ts'
+import { loadLocal } from '../../../shared/device.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { nameOf } from '../../../shared/public-services/reports/marks.ts'
@@ -79,7 +79,7 @@ function Sent({ token }: { token: Token }) {
 export function Today({ officeId }: { officeId?: string | undefined }) {
   useJobs(officeId)
   const t = useT()
-  const [place, seen] = [usualPlace(), kept('neighbourhood.seen')]
+  const [place, seen] = [usualPlace(), loadLocal('neighbourhood.seen')]
   const items =
     useOperation(listPublicReports, { query: { area: place?.code ?? '', limit: 20 } }, { enabled: place !== undefined && seen !== null })
       .data?.items ?? []

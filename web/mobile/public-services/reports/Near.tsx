@@ -8,17 +8,17 @@ import { listShown } from '#contract/core/publicCases'
 import { metresBetween, type Spot } from '#procedures'
 import { addressOf, call } from '../../../shared/client.ts'
 import { showDay } from '../../../shared/dates.ts'
-import { keep, kept } from '../../../shared/device.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { saveLocal, loadLocal } from '../../../shared/device.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { MapView } from '../../../shared/directory/maps/MapView.tsx'
-import { useOperation, usePages, useWork } from '../../../shared/query.ts'
+import { useOperation, usePagedOperation, useAsyncAction } from '../../../shared/query.ts'
 import { marksOf, nameOf, toneOf } from '../../../shared/public-services/reports/marks.ts'
 import { SnapButton } from '../../home/SnapButton.tsx'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { Rows } from '../../ui/Rows.tsx'
 import { Switch } from '../../ui/Switch.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { Mine } from './Mine.tsx'
 import { type Draft, keepPlace, newSecret, put, reporterOf, timelessId, tokenOf, usePocket, usualPlace } from './reportStore.ts'
 import { Where } from './Where.tsx'
@@ -56,20 +56,20 @@ export function Near({ back }: { back?: string }) {
 /** What the community discusses and builds, the newest first. */
 function Together({ area }: { area: string }) {
   const t = useT()
-  const say = useSay()
-  const asked = usePages(listShown, { query: { area, limit: 4 } })
-  const rows = (asked.data?.items ?? []).map(({ id, name, words, state }) => ({
+  const localize = useLocalize()
+  const request = usePagedOperation(listShown, { query: { area, limit: 4 } })
+  const rows = (request.data?.items ?? []).map(({ id, name, words, state }) => ({
     href: `/news/${id}`,
     name,
-    note: `${say(words)} · ${say(state)}`,
+    note: `${localize(words)} · ${localize(state)}`,
   }))
   if (rows.length === 0) return null
   return (
     <section aria-labelledby="together">
       <h2 id="together">{t('reports.near.together')}</h2>
       <Rows rows={rows} />
-      {asked.hasNextPage && (
-        <button type="button" className="text more" onClick={() => void asked.fetchNextPage()}>
+      {request.hasNextPage && (
+        <button type="button" className="text more" onClick={() => void request.fetchNextPage()}>
           {t('mobile.desk.more')}
         </button>
       )}
@@ -79,18 +79,18 @@ function Together({ area }: { area: string }) {
 
 function Neighbourhood({ area }: { area: string }) {
   const t = useT()
-  const asked = usePages(listPublicReports, { query: { area, limit: 30 } })
-  const first = asked.data?.pages[0]
+  const request = usePagedOperation(listPublicReports, { query: { area, limit: 30 } })
+  const first = request.data?.pages[0]
   const grids =
     useOperation(listOpenEntries, { params: { register: 'grids' }, query: { of: first?.stationId } }, { enabled: first !== undefined }).data
       ?.items ?? []
-  const [watching, setWatching] = useState(kept('neighbourhood.seen') !== null)
+  const [watching, setWatching] = useState(loadLocal('neighbourhood.seen') !== null)
   useEffect(() => {
-    if (first !== undefined) keep('neighbourhood.seen', watching ? first.items.map(({ id }) => id).join() : null)
-    if (watching) keep('reports', 'yes')
+    if (first !== undefined) saveLocal('neighbourhood.seen', watching ? first.items.map(({ id }) => id).join() : null)
+    if (watching) saveLocal('reports', 'yes')
   }, [first, watching])
   return (
-    <Asked asked={asked}>
+    <QueryBoundary asked={request}>
       {({ items }) => (
         <>
           <MapView
@@ -103,8 +103,8 @@ function Neighbourhood({ area }: { area: string }) {
           {items.map((one) => (
             <PublicCard key={one.id} report={one} />
           ))}
-          {asked.hasNextPage && (
-            <button type="button" className="text more" onClick={() => void asked.fetchNextPage()}>
+          {request.hasNextPage && (
+            <button type="button" className="text more" onClick={() => void request.fetchNextPage()}>
               {t('mobile.desk.more')}
             </button>
           )}
@@ -126,7 +126,7 @@ function Neighbourhood({ area }: { area: string }) {
           </section>
         </>
       )}
-    </Asked>
+    </QueryBoundary>
   )
 }
 
@@ -147,7 +147,7 @@ export function PublicCard({
   const away = from && spot && t('reports.away', { n: Math.max(1, Math.ceil(metresBetween(from, spot) / 200)) * 200 })
   const own = usePocket().things?.find((thing) => thing.kind === 'token' && thing.caseId === caseId)
   const [{ id, secret }] = useState(() => insteadOf ?? { id: timelessId(), secret: newSecret() })
-  const joining = useWork(async () => {
+  const joining = useAsyncAction(async () => {
     await call(joinReport, { params: { caseId, tokenId: id }, body: { secret, reporter: insteadOf && reporterOf(insteadOf) } })
     await put(tokenOf(id, secret, category))
     if (insteadOf === undefined) navigate(`/snap/${id}`)
@@ -191,7 +191,7 @@ export function PublicCard({
           )
         )}
       </div>
-      <Wrong problem={joining.problem} />
+      <ErrorMessage problem={joining.problem} />
     </div>
   )
 }

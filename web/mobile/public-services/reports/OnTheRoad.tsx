@@ -17,7 +17,7 @@ import { useOperation, useSending } from '../../../shared/query.ts'
 import { marksOf, nameOf } from '../../../shared/public-services/reports/marks.ts'
 import { BeforeAfter, LastSaid, Line } from '../../../shared/public-services/reports/Story.tsx'
 import { InPostAt, useSession } from '../../../shared/session.tsx'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Fields } from '../../ui/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { Rows } from '../../ui/Rows.tsx'
@@ -51,7 +51,7 @@ function Round({ organisationId }: { organisationId: string }) {
         : dueAt && t('reports.by', { moment: showMoment(dueAt, language) })
   return (
     <Page title={t('reports.title')} back="/">
-      <Asked asked={useJobs(organisationId)}>
+      <QueryBoundary asked={useJobs(organisationId)}>
         {({ items }) =>
           items.length === 0 ? (
             <p className="nothing">{t('reports.none')}</p>
@@ -65,7 +65,7 @@ function Round({ organisationId }: { organisationId: string }) {
             />
           )
         }
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }
@@ -74,9 +74,9 @@ function One(params: { organisationId: string; caseId: string }) {
   const t = useT()
   const { organisationId, caseId } = params
   const queries = useQueryClient()
-  const asked = useOperation(getReport, { params })
+  const request = useOperation(getReport, { params })
   const job = usePocket().things?.find((thing): thing is Job => thing.id === jobId(caseId))
-  const report = asked.data ?? job?.report
+  const report = request.data ?? job?.report
   // The list lies on the phone.
   const listed = useJobs(organisationId).data?.items.find(({ id }) => id === caseId)
   const row = report?.row ?? listed
@@ -92,7 +92,7 @@ function One(params: { organisationId: string; caseId: string }) {
   const mayFix = steps?.some(({ step }) => step === 'fix') ?? ['ASSIGNED', 'POSTPONED'].includes(row?.state ?? '')
   return (
     <Page title={row === undefined ? t('reports.title') : nameOf(row.category)} back="/reports">
-      <Asked asked={{ ...asked, data: row }}>
+      <QueryBoundary asked={{ ...request, data: row }}>
         {(shown) => (
           <>
             <section className="card stands">
@@ -127,7 +127,7 @@ function One(params: { organisationId: string; caseId: string }) {
             )}
           </>
         )}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }

@@ -6,7 +6,7 @@ import { mostPhotos } from '#contract/public-services/reports'
 import { useT } from '../../../shared/i18n.ts'
 
 import { Icon } from '../../ui/Icon.tsx'
-import { Sheet } from '../../ui/Sheet.tsx'
+import { BottomSheet } from '../../ui/Sheet.tsx'
 import { draw, shotOf, take } from './photo.ts'
 import type { Shot } from './reportStore.ts'
 
@@ -129,7 +129,7 @@ function Brush({ shot, onDone }: { shot: Shot; onDone: (covered: Shot) => void }
     if (canvas.current !== null) onDone(await shotOf(canvas.current))
   }
   return (
-    <Sheet title={t('reports.photos.cover')} onClose={() => void finish()}>
+    <BottomSheet title={t('reports.photos.cover')} onClose={() => void finish()}>
       <p>{t('reports.photos.how')}</p>
       <canvas ref={canvas} className="brush" onPointerDown={paint} onPointerMove={paint} />
       <div className="acts">
@@ -140,6 +140,6 @@ function Brush({ shot, onDone }: { shot: Shot; onDone: (covered: Shot) => void }
           {t('reports.photos.covered')}
         </button>
       </div>
-    </Sheet>
+    </BottomSheet>
   )
 }

@@ -5,7 +5,7 @@ import { getSurroundings } from '#contract/public-services/reports'
 import { aboutPerson, categories, groups, isAboutPerson, isEmergency, mayBeAboutPerson, other, propose } from '#procedures/reports'
 import { phoneIn } from '../../../shared/digits.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { chooseElder, useElder } from '../../../shared/appearance.ts'
+import { chooseElder, useLargeText } from '../../../shared/appearance.ts'
 import { MapView } from '../../../shared/directory/maps/MapView.tsx'
 import { useOperation, useSending } from '../../../shared/query.ts'
 import { marksOf } from '../../../shared/public-services/reports/marks.ts'
@@ -17,7 +17,7 @@ import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
 import { Rows } from '../../ui/Rows.tsx'
-import { Sheet } from '../../ui/Sheet.tsx'
+import { BottomSheet } from '../../ui/Sheet.tsx'
 import { Switch } from '../../ui/Switch.tsx'
 import { Followed, Said } from './Followed.tsx'
 import { PublicCard } from './Near.tsx'
@@ -76,7 +76,7 @@ const isForOther = () => window.location.search === '?helped'
 
 function Writing({ draft }: { draft: Draft }) {
   const t = useT()
-  const elder = useElder()
+  const elder = useLargeText()
   const [, navigate] = useLocation()
   const [isRecording, setRecording] = useState(false)
   const { photos, voice, what, refused } = draft
@@ -175,14 +175,14 @@ function Writing({ draft }: { draft: Draft }) {
       {hasSaid && (
         <>
           {isAsked && (
-            <Sheet title={t('reports.already')} onClose={() => setAsked(false)}>
+            <BottomSheet title={t('reports.already')} onClose={() => setAsked(false)}>
               {near.map((one) => (
                 <PublicCard key={one.id} report={one} insteadOf={draft} from={spot} />
               ))}
               <button type="button" className="button wide" onClick={send}>
                 {t('reports.different')}
               </button>
-            </Sheet>
+            </BottomSheet>
           )}
           <section className="card report-form">
             {category !== aboutPerson && !elder && (

@@ -3,7 +3,7 @@ import { type ComponentProps, useState } from 'react'
 import { useT } from '../../../shared/i18n.ts'
 import { AreaGrid } from '../../../shared/directory/maps/AreaGrid.tsx'
 import { AreaSearch, type Place } from '../../party-life/floating/AreaSearch.tsx'
-import { Sheet } from '../../ui/Sheet.tsx'
+import { BottomSheet } from '../../ui/Sheet.tsx'
 
 export function Where({ place, onChange, onSought }: Pick<ComponentProps<typeof AreaSearch>, 'place' | 'onChange' | 'onSought'>) {
   const t = useT()
@@ -39,9 +39,9 @@ export function Where({ place, onChange, onSought }: Pick<ComponentProps<typeof 
         </button>
       )}
       {tapping && (
-        <Sheet title={t('reports.where.area')} onClose={() => setTapping(false)}>
+        <BottomSheet title={t('reports.where.area')} onClose={() => setTapping(false)}>
           <AreaGrid onArea={choose} />
-        </Sheet>
+        </BottomSheet>
       )}
     </>
   )

@@ -12,9 +12,9 @@ export const jobId = (caseId: string): string => `job ${caseId}`
 
 /** What waits for this office, the first due first. @param organisationId absent for whoever works at none */
 export function useJobs(organisationId = '') {
-  const asked = useOperation(listReports, { params: { organisationId } }, { enabled: organisationId !== '' })
+  const request = useOperation(listReports, { params: { organisationId } }, { enabled: organisationId !== '' })
   const { things } = usePocket()
-  const rows = things && asked.data?.items
+  const rows = things && request.data?.items
   useEffect(() => {
     if (rows === undefined) return
     const given = rows.filter(({ unitName }) => unitName !== null).slice(0, mostKept)
@@ -34,5 +34,5 @@ export function useJobs(organisationId = '') {
     fetchAll().catch(() => {})
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- once for each list
   }, [rows])
-  return asked
+  return request
 }

@@ -11,11 +11,11 @@ import { putFile } from '#contract/portal/files'
 import type { ReturnsOf } from '#contract/operation'
 import { putReport, putReportFile } from '#contract/public-services/reports'
 import type { Spot } from '#procedures'
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 import { call, Problem } from '../../../shared/client.ts'
 import { findRegion } from '../../../shared/installation.ts'
-import { keep, kept, newId, ofAccount } from '../../../shared/device.ts'
-import { word } from '../../../shared/i18n.ts'
+import { saveLocal, loadLocal, newId, ofAccount } from '../../../shared/device.ts'
+import { translate } from '../../../shared/i18n.ts'
 import { sync } from '../../../shared/offline/offline.ts'
 import type { Place } from '../../party-life/floating/AreaSearch.tsx'
 
@@ -84,7 +84,7 @@ export interface Token extends Held {
   next?: string | undefined
   ended?: boolean
   /** As it was read last: where it stands, and whether it waits for its holder. */
-  stands?: Sentence
+  stands?: LocalizedText
   yours?: boolean
   helped?: boolean
 }
@@ -98,8 +98,8 @@ export interface Job extends Held {
 
 type Thing = Draft | Fix | Token | Job
 
-export const newThing = (id: string): Held => ({ id, owner: kept('account'), at: new Date().toISOString(), waits: false })
-const isMine = ({ owner }: Held) => owner === null || owner === kept('account')
+export const newThing = (id: string): Held => ({ id, owner: loadLocal('account'), at: new Date().toISOString(), waits: false })
+const isMine = ({ owner }: Held) => owner === null || owner === loadLocal('account')
 
 /** Says nothing of when it was made. */
 export const timelessId = (): string => `00000000-0000${newId().slice(13)}`
@@ -161,7 +161,7 @@ function write(id: string, by?: Thing): Promise<unknown> {
 }
 
 export async function put(thing: Thing): Promise<void> {
-  keep('reports', 'yes')
+  saveLocal('reports', 'yes')
   await write(thing.id, thing)
   if (!thing.waits) return
   if ('storage' in navigator) navigator.storage.persist().catch(() => {})
@@ -225,12 +225,12 @@ async function sendDraft(draft: Draft): Promise<void> {
 }
 
 async function sendFix({ id, entryId, owner, postId, organisationId, seen, step, note, photos, to, until }: Fix): Promise<void> {
-  if (owner !== kept('account')) return
+  if (owner !== loadLocal('account')) return
   const after = []
   for (const { id: fileId, blob } of step === 'fix' ? photos : []) {
     const { name, mediaType } = await call(
       putFile,
-      { params: { fileId }, query: { name: word('reports.side.after') }, body: blob },
+      { params: { fileId }, query: { name: translate('reports.side.after') }, body: blob },
       patience(),
     )
     after.push({ fileId, name, mediaType })
@@ -278,5 +278,5 @@ window.addEventListener('online', () => void sendAll())
 setInterval(() => void sendAll(), 20_000)
 
 /** The village or community that was chosen last. */
-export const usualPlace = (): Place | undefined => (JSON.parse(kept('neighbourhood') ?? 'null') as Place | null) ?? undefined
-export const keepPlace = (place: Place): void => keep('neighbourhood', JSON.stringify(place))
+export const usualPlace = (): Place | undefined => (JSON.parse(loadLocal('neighbourhood') ?? 'null') as Place | null) ?? undefined
+export const keepPlace = (place: Place): void => saveLocal('neighbourhood', JSON.stringify(place))

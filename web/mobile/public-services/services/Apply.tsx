@@ -9,7 +9,7 @@ import type { Answers } from '#procedures'
 import { forOneself, type Guide, knownFrom, newSecret, without } from '../../../shared/core/cases/said.ts'
 import { newId } from '../../../shared/device.ts'
 import { ElectionRequest } from '../../../shared/membership/elections/late.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { draftOf, keepDraft } from '../../../shared/offline/drafts.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
@@ -45,26 +45,26 @@ export function Apply({ code, from }: { code: string; from?: From }) {
   const search = new URLSearchParams(useSearch())
   const about = search.get('about')
   const applied = useApplied(code, !search.has('of'))
-  const asked = useOperation(getProcedure, { params: { code }, query: {} })
+  const request = useOperation(getProcedure, { params: { code }, query: {} })
   // What it is about was read a moment ago: nobody looks for it again.
   const shown = useOperation(getShown, { params: { caseId: about ?? '' } }, { enabled: about !== null })
-  if (asked.data?.code === 'election') return <Electing guide={asked.data} />
-  if (asked.data !== undefined && applied !== undefined && (about === null || shown.data !== undefined || shown.error))
-    return <Applying guide={asked.data} about={shown.data} from={from} applied={applied} />
+  if (request.data?.code === 'election') return <Electing guide={request.data} />
+  if (request.data !== undefined && applied !== undefined && (about === null || shown.data !== undefined || shown.error))
+    return <Applying guide={request.data} about={shown.data} from={from} applied={applied} />
   return (
     <Page title={t('mobile.services.title')} back={`/services/${code}`}>
-      {asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />}
+      {request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />}
     </Page>
   )
 }
 
 function Electing({ guide }: { guide: Guide }) {
-  const say = useSay()
+  const localize = useLocalize()
   const { post } = useSession()
   const [, navigate] = useLocation()
   const of = new URLSearchParams(useSearch()).get('of') ?? post?.organisationId ?? ''
   return (
-    <Page title={say(guide.words)} back="/">
+    <Page title={localize(guide.words)} back="/">
       <ElectionRequest organisationId={of} onOpened={(caseId) => navigate(`/cases/${caseId}?of=${of}`, { replace: true })} />
     </Page>
   )
@@ -79,7 +79,7 @@ interface ApplyingProps {
 
 function Applying({ guide, about, from, applied }: ApplyingProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { me, post } = useSession()
   const { told } = useSync()
   const [, navigate] = useLocation()
@@ -164,10 +164,10 @@ function Applying({ guide, about, from, applied }: ApplyingProps) {
         rows={applied.running.map(({ id, name: whose, stateWords }) => ({
           href: `/cases/${id}`,
           name: t('mobile.services.running'),
-          note: [whose, say(stateWords)].filter(Boolean).join(' · '),
+          note: [whose, localize(stateWords)].filter(Boolean).join(' · '),
         }))}
       />
-      {!isApplied && guide.byMinutes && <p className="note">{say(guide.about)}</p>}
+      {!isApplied && guide.byMinutes && <p className="note">{localize(guide.about)}</p>}
     </Questions>
   )
 }

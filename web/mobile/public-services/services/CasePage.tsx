@@ -5,7 +5,7 @@ import type { CaseShown } from '../../../shared/core/cases/said.ts'
 import { useGuide } from '../../../shared/core/cases/useGuide.ts'
 import { newId } from '../../../shared/device.ts'
 import { ElectionPart, ElectionStep, isElectionStep } from '../../../shared/membership/elections/late.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import type { Answers } from '#procedures'
 import { draftOf, keepDraft } from '../../../shared/offline/drafts.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
@@ -39,7 +39,7 @@ export function CasePage({ caseId }: { caseId: string }) {
 
 function Opened({ caseId, of }: { caseId: string; of: string | null }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const [, navigate] = useLocation()
   const step = new URLSearchParams(useSearch()).get('step')
   const { me } = useSession()
@@ -61,7 +61,7 @@ function Opened({ caseId, of }: { caseId: string; of: string | null }) {
   const chosen = whole?.steps.find((one) => one.step === step)
   if (of !== null && whole !== undefined && chosen !== undefined && isElectionStep(whole.procedure, chosen))
     return (
-      <Page title={say(chosen.words)} back={here()}>
+      <Page title={localize(chosen.words)} back={here()}>
         <Suspense fallback={<Loading />}>
           <ElectionStep
             organisationId={of}
@@ -101,7 +101,7 @@ function Opened({ caseId, of }: { caseId: string; of: string | null }) {
     step === null ? [] : Object.values((draftOf(me.accountId, draft) as Answers | null) ?? {}).filter((one) => typeof one === 'string')
   return (
     <Page
-      title={whole === undefined ? t('mobile.services.title') : say(whole.words)}
+      title={whole === undefined ? t('mobile.services.title') : localize(whole.words)}
       back={of === null ? '/services' : '/organisation/cases'}
     >
       {whole !== undefined && unsent.length > 0 && (
@@ -116,7 +116,8 @@ function Opened({ caseId, of }: { caseId: string; of: string | null }) {
         <section className="card" role="alert">
           <h2>{t('mobile.services.refused')}</h2>
           <p>
-            {refused.receipt.problem?.fields[0]?.message ?? (refused.receipt.problem === null ? '' : say(refused.receipt.problem.title))}
+            {refused.receipt.problem?.fields[0]?.message ??
+              (refused.receipt.problem === null ? '' : localize(refused.receipt.problem.title))}
           </p>
           <Link href={isOpen ? pageOf(refused.act) : '/sync'} className="button wide">
             {t(isOpen ? 'mobile.sync.again' : 'mobile.duty.look')}
@@ -163,7 +164,7 @@ interface QuietStepsProps {
 /** What may be done at any time and nobody waits for. Without a form it is asked once more, since nobody can take it back. */
 function QuietSteps({ whole, shown, stepAt }: QuietStepsProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const [sure, setSure] = useState<CaseShown['steps'][number]>()
   async function act(step: string) {
     try {
@@ -180,18 +181,18 @@ function QuietSteps({ whole, shown, stepAt }: QuietStepsProps) {
         .map((step) =>
           step.form === null ? (
             <button key={step.step} type="button" className="text more" onClick={() => setSure(step)}>
-              {say(step.words)}
+              {localize(step.words)}
             </button>
           ) : (
             <Link key={step.step} href={stepAt(step.step)} className="button outline wide">
-              {say(step.words)}
+              {localize(step.words)}
             </Link>
           ),
         )}
       {sure !== undefined && (
         <Sure
-          title={say(sure.words)}
-          act={say(sure.words)}
+          title={localize(sure.words)}
+          act={localize(sure.words)}
           back={t('mobile.services.keep')}
           busy={shown.busy}
           problem={shown.problem}

@@ -3,7 +3,7 @@ import { Link } from 'wouter'
 import type { listMyCases } from '#contract/core/cases'
 import type { ReturnsOf } from '#contract/operation'
 import { showDay, showUntil } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { dayIn } from '../../ui/days.ts'
 import { Icon } from '../../ui/Icon.tsx'
 
@@ -20,7 +20,7 @@ export const isSubject = (answer: unknown): answer is string => typeof answer ==
 
 export function CaseRows({ rows, of }: CaseRowsProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const pageOf = (id: string, step?: string) => {
     const search = new URLSearchParams({ ...(of === undefined ? {} : { of }), ...(step === undefined ? {} : { step }) }).toString()
@@ -32,12 +32,12 @@ export function CaseRows({ rows, of }: CaseRowsProps) {
         <li key={id}>
           <Link href={pageOf(id)}>
             <span>
-              {Object.values(said).find(isSubject) ?? say(words)}
+              {Object.values(said).find(isSubject) ?? localize(words)}
               <small>
                 {[
-                  Object.values(said).some(isSubject) ? say(words) : '',
+                  Object.values(said).some(isSubject) ? localize(words) : '',
                   name,
-                  say(stateWords),
+                  localize(stateWords),
                   due === null || agreed
                     ? showDay(due ?? dayIn(said) ?? openedOn, language)
                     : t('mobile.services.by', { day: showUntil(due, time, language) }),
@@ -53,7 +53,7 @@ export function CaseRows({ rows, of }: CaseRowsProps) {
             <div>
               {steps.map(({ step, words: act }) => (
                 <Link key={step} href={pageOf(id, step)} className="button outline small">
-                  {say(act)}
+                  {localize(act)}
                 </Link>
               ))}
             </div>

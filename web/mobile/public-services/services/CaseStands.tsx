@@ -15,13 +15,13 @@ import {
 } from '../../../shared/core/cases/said.ts'
 import type { Problem } from '../../../shared/client.ts'
 import { showDay, showUntil } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
-import { useElder } from '../../../shared/appearance.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import { useLargeText } from '../../../shared/appearance.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useFile } from '../../../shared/download.ts'
 import { Facts } from '../../ui/Facts.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { Rows } from '../../ui/Rows.tsx'
 import { LastWord } from './LastWord.tsx'
 
@@ -50,22 +50,25 @@ interface CaseStandsProps {
 
 export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, secret, afterwards, children }: CaseStandsProps) {
   const t = useT()
-  const say = useSay()
-  const elder = useElder()
+  const localize = useLocalize()
+  const elder = useLargeText()
   const language = useLanguage()
   const papers = useFile(paper)
   const { stateWords, end, waitsFor, agreed, clocks, entries, number, steps, organisationId } = whole
   const mine = waitsFor.some(({ yours }) => yours)
   // Whoever is further than the slowest reads first where they stand themselves.
-  const heading = say(waitsFor.find(({ yours }) => yours)?.stands ?? stateWords)
+  const heading = localize(waitsFor.find(({ yours }) => yours)?.stands ?? stateWords)
   const waits = waitsFor
     .toSorted((a, b) => Number(b.yours) - Number(a.yours))
     .map(({ name, stands = stateWords, due, time, late, yours }) => {
       const day = due === null ? '' : showUntil(due, time, language)
       const line = yours
         ? t(due === null ? 'mobile.services.yourTurn' : 'mobile.services.yourTurnBy', { day })
-        : t(due === null ? 'mobile.services.with' : 'mobile.services.withUntil', { name: say(name), day })
-      return { line: say(stands) === heading ? line : `${say(stands)} · ${line}`, late: late === true ? t('shared.turn.late') : '' }
+        : t(due === null ? 'mobile.services.with' : 'mobile.services.withUntil', { name: localize(name), day })
+      return {
+        line: localize(stands) === heading ? line : `${localize(stands)} · ${line}`,
+        late: late === true ? t('shared.turn.late') : '',
+      }
     })
   // What an office reports for its place nobody has applied for.
   const isApplied = organisationId === null && guide?.own !== null
@@ -77,7 +80,8 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
   const readsAbout = isOwn ? own?.some(({ id }) => id === about?.entryId) === true : end === null
   // Where minutes count, or a member's lot is decided, what it is about is read at a glance.
   const ofMember = isAboutMember(whole.procedure)
-  const facts = guide !== undefined && (agreed || ofMember || (guide.byMinutes && !isApplied)) ? agreedInWords(guide, entries, say) : []
+  const facts =
+    guide !== undefined && (agreed || ofMember || (guide.byMinutes && !isApplied)) ? agreedInWords(guide, entries, localize) : []
   return (
     <>
       <section className="card stands" aria-label={t('mobile.services.now')}>
@@ -87,7 +91,7 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
             {line} {late !== '' && <span className="flag late">{late}</span>}
           </p>
         ))}
-        {whole.notice && <p className="note">{say(whole.notice)}</p>}
+        {whole.notice && <p className="note">{localize(whole.notice)}</p>}
         {isOwn && whole.procedure === 'transfer' && whole.state === 'ACCEPTED' && <p className="lead">{t('mobile.members.report')}</p>}
         {isOwn && whole.procedure === 'talent' && whole.state === 'INSIDE' && <p>{t('mobile.services.judged')}</p>}
         {facts.length > 0 && <Facts rows={facts} />}
@@ -104,21 +108,21 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
                 disabled={atOnce.busy}
                 onClick={({ detail }) => detail < 2 && atOnce.take(step)}
               >
-                {say(words)}
+                {localize(words)}
               </button>
             ) : (
               <Link key={step} href={stepAt(step)} className={className}>
-                {say(words)}
+                {localize(words)}
               </Link>
             )
           })}
-        {atOnce !== undefined && <Wrong problem={atOnce.problem} />}
+        {atOnce !== undefined && <ErrorMessage problem={atOnce.problem} />}
         {clocks
           .filter(({ due }, n) => n === 0 || due !== null)
           .map(({ words, sentence, due }) => (
             <details key={words.zh}>
-              <summary>{due === null ? t('mobile.services.howLong') : `${say(words)} ${showDay(due, language)}`}</summary>
-              <p className="note">{say(sentence)}</p>
+              <summary>{due === null ? t('mobile.services.howLong') : `${localize(words)} ${showDay(due, language)}`}</summary>
+              <p className="note">{localize(sentence)}</p>
             </details>
           ))}
         {elder && (
@@ -128,7 +132,9 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
         )}
       </section>
       <Suspense>{whole.certified === true && <CertificateCard whole={whole} secret={secret} paper={paper} />}</Suspense>
-      <Rows rows={(whole.parts ?? []).map((part) => ({ href: partAt(part), name: say(part.words), note: say(part.stateWords) }))} />
+      <Rows
+        rows={(whole.parts ?? []).map((part) => ({ href: partAt(part), name: localize(part.words), note: localize(part.stateWords) }))}
+      />
       {about !== undefined && readsAbout && (
         <Rows rows={[{ href: partAt({ id: about.entryId, number: '' }), name: t('mobile.services.complainedOf'), note: about.name }]} />
       )}
@@ -140,24 +146,24 @@ export function CaseStands({ whole, guide, stepAt, partAt, atOnce, paper, file, 
         <ol className="time-line follows">
           {entries.toReversed().map(({ id, step, words, by, on, answers, form, paper: given, at }) => (
             <li key={id}>
-              <b>{say(words)}</b>
-              <small>{[whenTaken(guide, { on, at }), say(by)].join(' · ')}</small>
+              <b>{localize(words)}</b>
+              <small>{[whenTaken(guide, { on, at }), localize(by)].join(' · ')}</small>
               {number !== '' && (given !== null || (step === 'open' && isApplied)) && (
                 <button type="button" className="text" disabled={papers.taking !== undefined} onClick={() => papers.take(id)}>
-                  {given === null ? t('mobile.services.receipt') : say(given)}
+                  {given === null ? t('mobile.services.receipt') : localize(given)}
                 </button>
               )}
-              {guide !== undefined && answersInWords(formOf(guide, form), answers, say).length > 0 && (
+              {guide !== undefined && answersInWords(formOf(guide, form), answers, localize).length > 0 && (
                 <details open={whole.procedure !== 'election' && (mine || !(isApplied || ofMember))}>
                   <summary>{t('mobile.services.said')}</summary>
-                  <Facts rows={answersInWords(formOf(guide, form), answers, say)} />
+                  <Facts rows={answersInWords(formOf(guide, form), answers, localize)} />
                   {file !== undefined && <Attachments answers={answers} fetch={file} />}
                 </details>
               )}
             </li>
           ))}
         </ol>
-        <Wrong problem={papers.problem} />
+        <ErrorMessage problem={papers.problem} />
       </section>
       {number !== '' && <p className="note">{t('mobile.services.number', { number: numberInParts(number) })}</p>}
       {children}

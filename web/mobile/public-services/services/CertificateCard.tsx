@@ -10,7 +10,7 @@ import { useFile } from '../../../shared/download.ts'
 import { Choice } from '../../ui/Choice.tsx'
 import { Facts } from '../../ui/Facts.tsx'
 import { Sure } from '../../ui/Sure.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 
 interface CertificateCardProps {
   whole: CaseShown
@@ -41,7 +41,7 @@ export function CertificateCard({ whole: { id: caseId, number, personal, end }, 
           {t(state === 'TAKEN_BACK' ? 'certificates.fetchDecision' : 'certificates.fetch')}
         </button>
       )}
-      <Wrong problem={papers.problem} />
+      <ErrorMessage problem={papers.problem} />
       {state === 'VALID' && <p className="note">{t('certificates.howChecked')}</p>}
       {state === 'TAKEN_BACK' && end !== 'refused' && <p className="note">{t('certificates.remedy')}</p>}
       {may.reissue && (

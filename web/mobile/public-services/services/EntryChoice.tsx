@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { useRoute } from 'wouter'
 import { listChoices } from '#contract/core/publicCases'
 import type { Chosen } from '#procedures'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Finder } from '../../ui/Finder.tsx'
@@ -22,23 +22,23 @@ const mostFinds = 12
 
 export function EntryChoice({ code, field, label, wrong, value, onChange }: EntryChoiceProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { post } = useSession()
   const caseId = useRoute('/cases/:caseId')[1]?.caseId
   const [typed, setTyped] = useState('')
   const q = typed.trim()
-  const asked = useOperation(
+  const request = useOperation(
     listChoices,
     { params: { code, field }, query: { ...(q && { q }), ...(caseId && { caseId }) } },
     { keep: true },
   )
   // Whoever is in no post may be anywhere: nothing is missing before they have typed.
-  const items = post === null && q === '' && asked.data?.items.length === 0 ? undefined : asked.data?.items
+  const items = post === null && q === '' && request.data?.items.length === 0 ? undefined : request.data?.items
   return (
     <Finder
       label={label}
       hint={t('mobile.services.find')}
-      wrong={wrong ?? asked.error?.message}
+      wrong={wrong ?? request.error?.message}
       chosen={value?.name}
       onOther={() => onChange(undefined)}
       typed={typed}
@@ -46,7 +46,7 @@ export function EntryChoice({ code, field, label, wrong, value, onChange }: Entr
       finds={items?.slice(0, mostFinds).map(({ organisationName, reason, ...chosen }) => ({
         key: chosen.entryId,
         name: chosen.name,
-        note: [organisationName !== chosen.name && organisationName, reason && say(reason)].filter(Boolean).join(' · '),
+        note: [organisationName !== chosen.name && organisationName, reason && localize(reason)].filter(Boolean).join(' · '),
         onChoose: () => onChange(chosen),
       }))}
     />

@@ -2,7 +2,7 @@
 import type { Attached } from '#procedures'
 import { useSent } from '../../../shared/core/cases/useSent.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 
 interface FilesQuestionProps {
   label: string
@@ -46,7 +46,7 @@ export function FilesQuestion({ label, wrong, value, onChange }: FilesQuestionPr
           {wrong}
         </p>
       )}
-      <Wrong problem={refused} />
+      <ErrorMessage problem={refused} />
     </fieldset>
   )
 }

@@ -5,11 +5,11 @@ import { getFollowedPaper } from '#contract/core/caseDocuments'
 import { followCase, takeFollowedStep } from '#contract/core/cases'
 import { useGuide } from '../../../shared/core/cases/useGuide.ts'
 import { callForFile } from '../../../shared/client.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Field } from '../../ui/Field.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { CaseStands } from './CaseStands.tsx'
 import { StepForm } from './StepForm.tsx'
 
@@ -26,7 +26,7 @@ function inAddress(): Held | undefined {
 
 export function Follow() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const [held, setHeld] = useState(inAddress)
   const [typed, setTyped] = useState<Held>({ number: '', secret: '' })
   const [, navigate] = useLocation()
@@ -36,8 +36,8 @@ export function Follow() {
   // The secret of one thing in life opens each of its parts.
   const [number, secret] = [part ?? held?.number ?? '', held?.secret ?? '']
   const here = part === null ? '/follow' : `/follow?part=${part}`
-  const asked = useOperation(followCase, { params: { number }, secret }, { enabled: held !== undefined })
-  const whole = asked.data
+  const request = useOperation(followCase, { params: { number }, secret }, { enabled: held !== undefined })
+  const whole = request.data
   const guide = useGuide(whole)
   function submit(event: FormEvent) {
     event.preventDefault()
@@ -58,7 +58,7 @@ export function Follow() {
     )
   }
   return (
-    <Page title={whole === undefined ? t('mobile.services.follow') : say(whole.words)} back={part === null ? '/' : '/follow'}>
+    <Page title={whole === undefined ? t('mobile.services.follow') : localize(whole.words)} back={part === null ? '/' : '/follow'}>
       {whole === undefined ? (
         <form className="card" onSubmit={submit} noValidate>
           <Field label={t('mobile.services.caseNumber')} hint={t('mobile.services.onReceipt')}>
@@ -85,7 +85,7 @@ export function Follow() {
               />
             )}
           </Field>
-          <Wrong problem={asked.error} />
+          <ErrorMessage problem={request.error} />
           <button type="submit" className="button wide" disabled={typed.number === '' || typed.secret === ''}>
             {t('mobile.services.look')}
           </button>

@@ -2,8 +2,8 @@
 import { useEffect, useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { listItems } from '#contract/public-services/services'
-import { useSay, useT } from '../../../shared/i18n.ts'
-import { usePages } from '../../../shared/query.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { usePagedOperation } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { Rows } from '../../ui/Rows.tsx'
 import './translations.ts'
@@ -14,11 +14,11 @@ const pauseMilliseconds = 250
 /** An example says so wherever its name stands. */
 export function useItemRow() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   return ({ code, name, about, example }: ReturnsOf<typeof listItems>['items'][number]) => ({
     href: `/services/${code}`,
-    name: say(name),
-    note: example ? t('items.exampleShort') : say(about),
+    name: localize(name),
+    note: example ? t('items.exampleShort') : localize(about),
   })
 }
 
@@ -43,8 +43,8 @@ export function FoundItems({ typed = '', category, before = [] }: FoundItemsProp
   const t = useT()
   const rowOf = useItemRow()
   const q = usePaused(typed.trim())
-  const asked = usePages(listItems, { query: { q, category, limit: pageSize } })
-  const { data, error } = asked
+  const request = usePagedOperation(listItems, { query: { q, category, limit: pageSize } })
+  const { data, error } = request
   const found = (data?.items ?? []).map(rowOf).filter(({ href }) => !before.some((row) => row.href === href))
   const rest = (data?.pages[0]?.total ?? 0) - (data?.items.length ?? 0)
   return (
@@ -52,19 +52,19 @@ export function FoundItems({ typed = '', category, before = [] }: FoundItemsProp
       <Rows rows={[...before, ...found]} />
       {data === undefined && !error && <Loading />}
       {error?.code === 'OFFLINE' && <p className="nothing">{t('items.away')}</p>}
-      {error && error.code !== 'OFFLINE' && <Failed problem={error} retry={() => void asked.refetch()} />}
+      {error && error.code !== 'OFFLINE' && <Failed problem={error} retry={() => void request.refetch()} />}
       {data?.items.length === 0 && before.length === 0 && (
         <>
           <p className="nothing">{q === '' ? t('items.none') : t('mobile.services.notFound', { typed: q })}</p>
           <Rows rows={[{ href: '/agencies', name: t('mobile.agencies.title') }]} />
         </>
       )}
-      {asked.hasNextPage && (
+      {request.hasNextPage && (
         <button
           type="button"
           className="button outline wide"
-          disabled={asked.isFetchingNextPage}
-          onClick={() => void asked.fetchNextPage()}
+          disabled={request.isFetchingNextPage}
+          onClick={() => void request.fetchNextPage()}
         >
           {t('items.more', { n: rest })}
         </button>

@@ -2,7 +2,7 @@
 import { Link } from 'wouter'
 import { getProcedure, getProcedurePaper } from '#contract/core/procedures'
 import { isKnown } from '#procedures'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { addressOf } from '../../../shared/client.ts'
@@ -11,20 +11,20 @@ import { Page } from '../../ui/Page.tsx'
 
 export function Guide({ code }: { code: string }) {
   const t = useT()
-  const say = useSay()
-  const asked = useOperation(getProcedure, { params: { code }, query: {} })
-  const { data } = asked
+  const localize = useLocalize()
+  const request = useOperation(getProcedure, { params: { code }, query: {} })
+  const { data } = request
   if (data === undefined) {
     return (
       <Page title={t('mobile.services.title')} back="/services">
-        {asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />}
+        {request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />}
       </Page>
     )
   }
   const questions = Object.values(formOf(forOneself(data), data.opens)).filter((field) => !isKnown(field))
   return (
     <Page
-      title={say(data.words)}
+      title={localize(data.words)}
       back="/services"
       foot={
         <Link href={`/services/${code}/apply`} className="button wide">
@@ -32,15 +32,15 @@ export function Guide({ code }: { code: string }) {
         </Link>
       }
     >
-      <p>{say(data.about)}</p>
-      {data.promised !== null && <p>{t('mobile.services.promised', { time: say(data.promised) })}</p>}
+      <p>{localize(data.about)}</p>
+      {data.promised !== null && <p>{t('mobile.services.promised', { time: localize(data.promised) })}</p>}
       <section className="card" aria-labelledby="asked">
         <h2 id="asked">{t('mobile.services.asked')}</h2>
         <ol className="points">
           {questions.map(({ words, why }) => (
             <li key={words.zh}>
-              {say(words)}
-              {why !== undefined && <small>{say(why)}</small>}
+              {localize(words)}
+              {why !== undefined && <small>{localize(why)}</small>}
             </li>
           ))}
         </ol>
@@ -51,12 +51,12 @@ export function Guide({ code }: { code: string }) {
         <ol className="points">
           {data.way.map(({ words, by }) => (
             <li key={words.zh}>
-              {say(words)}
-              <small>{say(by)}</small>
+              {localize(words)}
+              <small>{localize(by)}</small>
             </li>
           ))}
         </ol>
-        <p className="note">{say(data.source)}</p>
+        <p className="note">{localize(data.source)}</p>
       </section>
       <a className="button outline wide" href={addressOf(getProcedurePaper, { params: { code } })} target="_blank" rel="noreferrer">
         {t('mobile.services.emptyForm')}

@@ -8,7 +8,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { getItem } from '#contract/public-services/services'
 import { cited } from '#procedures/services'
 import { showDay } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { today } from '../../ui/days.ts'
@@ -24,18 +24,18 @@ type Item = ReturnsOf<typeof getItem>
 
 export function ItemGuide({ code }: { code: string }) {
   const t = useT()
-  const asked = useOperation(getItem, { params: { code }, query: {} })
-  if (asked.data !== undefined) return <Shown item={asked.data} />
+  const request = useOperation(getItem, { params: { code }, query: {} })
+  if (request.data !== undefined) return <Shown item={request.data} />
   return (
     <Page title={t('mobile.services.title')} back="/services">
-      {asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />}
+      {request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />}
     </Page>
   )
 }
 
 function Shown({ item }: { item: Item }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const [address, setAddress] = useSearchParams()
   const { area, situations = [] } = answeredIn(address, item.situations)
@@ -55,11 +55,11 @@ function Shown({ item }: { item: Item }) {
     ...(later ? [t('items.later')] : []),
   ]
   const aloud = [
-    say(item.name),
+    localize(item.name),
     warning,
-    say(item.about),
+    localize(item.about),
     toBring,
-    ...lacking.map((paper) => [say(paper.name), ...marksOf(paper)].join(', ')),
+    ...lacking.map((paper) => [localize(paper.name), ...marksOf(paper)].join(', ')),
     ...facts.map((fact) => fact.join(': ')),
   ]
   const begin = (
@@ -68,10 +68,10 @@ function Shown({ item }: { item: Item }) {
     </Link>
   )
   return (
-    <Page title={say(item.name)} back="/services" foot={isOffered ? begin : undefined}>
+    <Page title={localize(item.name)} back="/services" foot={isOffered ? begin : undefined}>
       <div className="guide stack">
         {warning !== undefined && <p className="card wait-edge">{warning}</p>}
-        <p className="lead">{say(item.about)}</p>
+        <p className="lead">{localize(item.about)}</p>
         {Object.keys(item.situations).length > 0 && (
           <fieldset className="card guide-asks">
             <legend>{t('items.situations')}</legend>
@@ -84,7 +84,7 @@ function Shown({ item }: { item: Item }) {
                     answer({ situations: target.checked ? [...situations, key] : situations.filter((one) => one !== key) })
                   }
                 />
-                {say(words)}
+                {localize(words)}
               </label>
             ))}
           </fieldset>
@@ -97,14 +97,14 @@ function Shown({ item }: { item: Item }) {
             <ol className="points">
               {lacking.map((paper) => (
                 <li key={paper.key}>
-                  {say(paper.name)}
+                  {localize(paper.name)}
                   {marksOf(paper).map((mark) => (
                     <span key={mark} className="tag">
                       {mark}
                     </span>
                   ))}
                   {paper.when !== null && (
-                    <small>{t('items.because', { situation: say(item.situations[paper.when] ?? paper.name) })}</small>
+                    <small>{t('items.because', { situation: localize(item.situations[paper.when] ?? paper.name) })}</small>
                   )}
                 </li>
               ))}
@@ -115,25 +115,25 @@ function Shown({ item }: { item: Item }) {
         </section>
         <Points
           title={t('items.spared')}
-          points={spared.map((paper) => [say(paper.name), paper.spared === null ? '' : say(paper.spared)])}
+          points={spared.map((paper) => [localize(paper.name), paper.spared === null ? '' : localize(paper.spared)])}
         />
         <section className="card" aria-labelledby="facts">
           <h2 id="facts">{t('items.facts')}</h2>
           <Facts rows={facts} />
         </section>
         {isOffered && <Offices code={item.code} area={area} onChoose={(chosen) => answer({ area: chosen })} />}
-        <Points title={t('items.conditions')} points={item.conditions.map(({ says, basis }) => [say(says), say(cited(basis))])} />
+        <Points title={t('items.conditions')} points={item.conditions.map(({ says, basis }) => [localize(says), localize(cited(basis))])} />
         {item.parts.length > 0 && (
           <section className="guide-asks" aria-labelledby="parts">
             <h2 id="parts">{t('items.parts')}</h2>
-            <Rows rows={item.parts.map(({ code, name }) => ({ href: `/services/${code}`, name: say(name) }))} />
+            <Rows rows={item.parts.map(({ code, name }) => ({ href: `/services/${code}`, name: localize(name) }))} />
           </section>
         )}
-        <p className="note">{t('items.basis', { laws: item.basis.map((law) => say(cited(law))).join(' '), version: item.version })}</p>
+        <p className="note">{t('items.basis', { laws: item.basis.map((law) => localize(cited(law))).join(' '), version: item.version })}</p>
         <p className="note guide-paper">{t('items.printed', { day: showDay(today(), language), address: location.href })}</p>
         <div className="guide-acts">
           <ReadAloud text={aloud.filter(Boolean).join('\n')} />
-          <Away title={say(item.name)} />
+          <Away title={localize(item.name)} />
         </div>
       </div>
     </Page>
@@ -142,15 +142,20 @@ function Shown({ item }: { item: Item }) {
 
 function useFacts({ fees, promised, statutory, links, trips, results, deliveries }: Item): [name: string, value: string][] {
   const t = useT()
-  const say = useSay()
-  const all = (some: Item['links']) => some.map(say).join(t('items.and'))
+  const localize = useLocalize()
+  const all = (some: Item['links']) => some.map(localize).join(t('items.and'))
   const charged = fees.map(({ name, fen, basis, rates }) =>
-    t(rates === undefined ? 'items.charged' : 'items.chargedByRates', { rates, name: say(name), yuan: fen / 100, law: say(cited(basis)) }),
+    t(rates === undefined ? 'items.charged' : 'items.chargedByRates', {
+      rates,
+      name: localize(name),
+      yuan: fen / 100,
+      law: localize(cited(basis)),
+    }),
   )
   const facts: [string, string][] = [
     [t('items.fee'), charged.join(' ') || t('items.free')],
-    [t('items.promised'), promised === null ? t('items.atOnce') : t('items.within', { time: say(promised) })],
-    [t('items.statutory'), t('items.within', { time: say(statutory) })],
+    [t('items.promised'), promised === null ? t('items.atOnce') : t('items.within', { time: localize(promised) })],
+    [t('items.statutory'), t('items.within', { time: localize(statutory) })],
     [t('items.links'), all(links)],
     [t('items.trips'), trips.now === 0 ? t('items.noTrip') : t('items.someTrips', { count: trips.now })],
     [t('items.results'), all(results)],

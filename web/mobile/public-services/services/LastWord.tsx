@@ -1,15 +1,15 @@
 /** What an office said last, in full: what is missing, why something was refused, when somebody comes. */
 import { answersInWords, type CaseShown, formOf, type Guide } from '../../../shared/core/cases/said.ts'
-import { useSay } from '../../../shared/i18n.ts'
+import { useLocalize } from '../../../shared/i18n.ts'
 
 export function LastWord({ whole, guide }: { whole: CaseShown; guide: Guide | undefined }) {
-  const say = useSay()
+  const localize = useLocalize()
   const last = whole.entries.at(-1)
   if (last === undefined || guide === undefined || last.form === guide.opens) return null
-  const rows = answersInWords(formOf(guide, last.form), last.answers, say)
+  const rows = answersInWords(formOf(guide, last.form), last.answers, localize)
   if (rows.length === 0) return null
   return (
-    <section className="card last-word" aria-label={say(last.by)}>
+    <section className="card last-word" aria-label={localize(last.by)}>
       {rows.map(([question, answer]) => (
         <p key={question}>
           <span className="quiet">{question}</span>
@@ -17,7 +17,7 @@ export function LastWord({ whole, guide }: { whole: CaseShown; guide: Guide | un
           {answer}
         </p>
       ))}
-      <p className="note">{say(last.by)}</p>
+      <p className="note">{localize(last.by)}</p>
     </section>
   )
 }

@@ -15,8 +15,8 @@ interface OfficesProps {
 
 export function Offices({ code, area, onChoose }: OfficesProps) {
   const t = useT()
-  const asked = useOperation(getItem, { params: { code }, query: { area } }, { enabled: area !== undefined })
-  const offices = area === undefined ? [] : (asked.data?.offices ?? [])
+  const request = useOperation(getItem, { params: { code }, query: { area } }, { enabled: area !== undefined })
+  const offices = area === undefined ? [] : (request.data?.offices ?? [])
   const counters = offices.filter(({ receives }) => receives)
   const deciding = offices.filter(({ decides }) => decides).map(({ name }) => name)
   return (
@@ -32,8 +32,8 @@ export function Offices({ code, area, onChoose }: OfficesProps) {
         />
       </div>
       {area !== undefined &&
-        asked.data === undefined &&
-        (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+        request.data === undefined &&
+        (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
       {counters.length === 0 && <p>{t('items.anywhere')}</p>}
       {counters.map(({ id, name, address, hours, phone }) => (
         <div key={id} className="inset">

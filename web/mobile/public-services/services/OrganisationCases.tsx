@@ -5,11 +5,11 @@ import { listCases } from '#contract/core/cases'
 import { getProcedure } from '#contract/core/procedures'
 import { beginWords } from '../../../shared/core/cases/membership.ts'
 import { useBegins } from '../../../shared/core/cases/useBegins.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
-import { useOperation, usePages } from '../../../shared/query.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Choice } from '../../ui/Choice.tsx'
 import { thisYear } from '../../ui/days.ts'
 import { Page } from '../../ui/Page.tsx'
@@ -26,7 +26,7 @@ export function OrganisationCases({ procedure: listed, back }: OrganisationCases
   // 今天 leads to those of a kind that wait.
   const procedure = new URLSearchParams(useSearch()).get('kind') ?? listed
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { post } = useSession()
   const last = String(Number(thisYear()) - 1)
   const [year, setYear] = useState(last)
@@ -38,14 +38,14 @@ export function OrganisationCases({ procedure: listed, back }: OrganisationCases
     procedure === undefined
       ? {}
       : { view: listed === undefined ? ('waiting' as const) : ('all' as const), procedure, ...(filed ? { filed: year } : {}) }
-  const asked = usePages(
+  const request = usePagedOperation(
     listCases,
     { params: { organisationId }, query },
     { enabled: post !== null && (listed === undefined || guide !== undefined) },
   )
   return (
     <Page
-      title={guide === undefined ? t('mobile.services.ofOrganisation') : say(guide.words)}
+      title={guide === undefined ? t('mobile.services.ofOrganisation') : localize(guide.words)}
       back={back}
       foot={
         guide !== undefined && begins(guide) ? (
@@ -64,21 +64,21 @@ export function OrganisationCases({ procedure: listed, back }: OrganisationCases
           onChange={setYear}
         />
       )}
-      <Asked asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items }) =>
           items.length === 0 ? (
-            <Empty text={guide === undefined || listed === undefined ? t('mobile.services.noneWaits') : say(guide.about)} />
+            <Empty text={guide === undefined || listed === undefined ? t('mobile.services.noneWaits') : localize(guide.about)} />
           ) : (
             <CaseRows rows={items} of={organisationId} />
           )
         }
-      </Asked>
-      {asked.hasNextPage && (
+      </QueryBoundary>
+      {request.hasNextPage && (
         <button
           type="button"
           className="button outline wide"
-          disabled={asked.isFetchingNextPage}
-          onClick={() => void asked.fetchNextPage()}
+          disabled={request.isFetchingNextPage}
+          onClick={() => void request.fetchNextPage()}
         >
           {t('mobile.services.more')}
         </button>

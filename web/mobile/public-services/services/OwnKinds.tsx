@@ -1,7 +1,7 @@
 /** What the organisation or agency of one's post writes down itself, each kind with its list; for an agency also who is on duty. */
 import { listProcedures } from '#contract/core/procedures'
 import { useBegins } from '../../../shared/core/cases/useBegins.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { may } from '../../party-life/meetings/meeting/gathering.ts'
@@ -9,7 +9,7 @@ import { Rows } from '../../ui/Rows.tsx'
 
 export function OwnKinds() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { post } = useSession()
   const begins = useBegins()
   const all = useOperation(listProcedures, {}).data?.items ?? []
@@ -17,8 +17,8 @@ export function OwnKinds() {
   const kinds = all.filter((kind) => (atAgency ? kind.area === 'governance' && begins(kind) : kind.of === 'organisation'))
   const rows = kinds.map(({ code, words, about }) => ({
     href: `/organisation/cases/${code}`,
-    name: say(words),
-    note: atAgency ? undefined : say(about),
+    name: localize(words),
+    note: atAgency ? undefined : localize(about),
   }))
   if (!atAgency) return <Rows rows={rows} />
   return (

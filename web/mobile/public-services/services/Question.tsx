@@ -1,11 +1,11 @@
 /** One question with the control the phone knows for it, and why it is asked. */
 import { lazy, type ReactNode, Suspense } from 'react'
 import { getMyLife } from '#contract/party-life/anniversaries'
-import { type Attached, type Carried, type Chosen, type Field, type Member, type Person, longestOf } from '#procedures'
+import { type Attached, type CompiledCondition, type Chosen, type Field, type Member, type Person, longestOf } from '#procedures'
 import { checkIdentityNumber } from '#rules'
 import { shownAs, typed, yearsAround } from '../../../shared/core/cases/typed.ts'
 import { phoneIn } from '../../../shared/digits.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { optionsInOrder } from '../../../shared/options.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -22,7 +22,7 @@ interface QuestionProps {
   /** The procedure and its question. */
   code: string
   asked: string
-  field: Field<Carried>
+  field: Field<CompiledCondition>
   /** Whose map is shown, where a place is asked for. */
   area?: string | undefined
   value: unknown
@@ -34,16 +34,16 @@ interface QuestionProps {
 }
 
 export function Question({ code, asked, field, area, value, wrong, onChange, onEnter, ofAnother = false }: QuestionProps) {
-  const say = useSay()
+  const localize = useLocalize()
   const t = useT()
   const { words, type, options = {}, why, optional } = field
-  const label = say(words)
+  const label = localize(words)
   const note = wrong !== undefined && (
     <p className="note bad" role="alert">
       {wrong}
     </p>
   )
-  const reason = why !== undefined && <p className="note">{t('mobile.services.why', { why: say(why) })}</p>
+  const reason = why !== undefined && <p className="note">{t('mobile.services.why', { why: localize(why) })}</p>
   if (type === 'entry')
     return (
       <section className="card question">
@@ -79,7 +79,7 @@ export function Question({ code, asked, field, area, value, wrong, onChange, onE
         : type === 'year'
           ? yearsAround(thisYear()).map((year) => ({ value: year, name: year }))
           : []
-    const listed = optionsInOrder(options).map(([key, name]) => ({ value: key, name: say(name) }))
+    const listed = optionsInOrder(options).map(([key, name]) => ({ value: key, name: localize(name) }))
     return (
       <section className="card question">
         <Choice
@@ -105,7 +105,7 @@ export function Question({ code, asked, field, area, value, wrong, onChange, onE
               checked={chosen.includes(key)}
               onChange={({ target }) => onChange(target.checked ? [...chosen, key] : chosen.filter((one) => one !== key))}
             />
-            <span>{say(name)}</span>
+            <span>{localize(name)}</span>
           </label>
         ))}
         {note}

@@ -4,15 +4,15 @@ import { useLocation, useSearch } from 'wouter'
 import { amissIn, type Answers, asked as askedIn, given, isEmpty, isKnown } from '#procedures'
 import { answerInWords, formOf, type Guide } from '../../../shared/core/cases/said.ts'
 import type { Problem } from '../../../shared/client.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
-import { useElder } from '../../../shared/appearance.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { useLargeText } from '../../../shared/appearance.ts'
 import { AreaSearch, type Place } from '../../party-life/floating/AreaSearch.tsx'
 import '../../party-life/floating/floating.css'
 import { Facts } from '../../ui/Facts.tsx'
 import { today } from '../../ui/days.ts'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
-import { Wrong } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/Wrong.tsx'
 import { Question } from './Question.tsx'
 
 interface QuestionsProps {
@@ -56,8 +56,8 @@ export function Questions({
   children,
 }: QuestionsProps) {
   const t = useT()
-  const say = useSay()
-  const elder = useElder()
+  const localize = useLocalize()
+  const elder = useLargeText()
   const [, navigate] = useLocation()
   const search = useSearch()
   const form = Object.fromEntries(Object.entries(formOf(guide, name)).filter(([, { atCounter }]) => atCounter !== true))
@@ -109,10 +109,10 @@ export function Questions({
     await onSend(given(form, answers))
     sent.current = false
   }
-  const aloud = here.flatMap(([, { words, why }]) => [say(words), why === undefined ? '' : say(why)]).join('\n')
+  const aloud = here.flatMap(([, { words, why }]) => [localize(words), why === undefined ? '' : localize(why)]).join('\n')
   return (
     <Page
-      title={say(guide.words)}
+      title={localize(guide.words)}
       back={back}
       foot={
         <button type="button" className="button wide" disabled={busy} onClick={page === 'check' ? () => void send() : goOn}>
@@ -125,7 +125,7 @@ export function Questions({
       </p>
       {lead !== undefined && (at === 0 || page === 'check') && <p className="lead">{lead}</p>}
       {(at === 0 || page === begin) && children}
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       {page === 'place' && place !== undefined && (
         <section className="card">
           <AreaSearch
@@ -152,7 +152,7 @@ export function Questions({
             field={field}
             area={place?.chosen?.code}
             value={answers[key]}
-            wrong={fault && say(fault)}
+            wrong={fault && localize(fault)}
             onChange={(value) => onChange({ ...answers, [key]: value })}
             onEnter={goOn}
           />
@@ -176,8 +176,8 @@ export function Questions({
               ...questions.map(
                 ([key, field]) =>
                   [
-                    say(field.short ?? field.words),
-                    isEmpty(answers[key]) ? '—' : answerInWords(field, answers[key], say),
+                    localize(field.short ?? field.words),
+                    isEmpty(answers[key]) ? '—' : answerInWords(field, answers[key], localize),
                     () => toAt(key, true),
                   ] as const,
               ),

@@ -6,7 +6,7 @@ import { listItems } from '#contract/public-services/services'
 import { findable, findAmong } from '#procedures'
 import { useBegins } from '../../../shared/core/cases/useBegins.ts'
 import { showDay } from '../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { draftOf } from '../../../shared/offline/drafts.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -25,7 +25,7 @@ const mostShown = 8
 
 export function Services() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const session = useSession()
   const [typed, setTyped] = useState('')
   const [most, setMost] = useState(mostShown)
@@ -43,8 +43,8 @@ export function Services() {
       .map(({ code, words, about, spelt, voluntary = false }) => ({
         voluntary,
         href: own ? `/services/${code}` : `/services/${code}/apply?of=${organisationId}`,
-        name: say(words),
-        note: own && draftOf(session.me.accountId, draftName(code)) !== null ? t('mobile.services.goOn') : say(about),
+        name: localize(words),
+        note: own && draftOf(session.me.accountId, draftName(code)) !== null ? t('mobile.services.goOn') : localize(about),
         by: findable(words, about, spelt),
       }))
   const items = (common.data?.items ?? []).map((item) => ({
@@ -98,7 +98,7 @@ export function Services() {
 /** What I have asked for and where it stands; nothing for who has asked for nothing. */
 function Mine() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const mine = useOperation(listMyCases, {})
   if (mine.data?.items.length === 0) return null
@@ -109,8 +109,8 @@ function Mine() {
       <Rows
         rows={(mine.data?.items ?? []).map(({ id, words, stateWords, name, openedOn, said }) => ({
           href: `/cases/${id}`,
-          name: say(words),
-          note: [name, say(stateWords), showDay(dayIn(said) ?? openedOn, language)].filter(Boolean).join(' · '),
+          name: localize(words),
+          note: [name, localize(stateWords), showDay(dayIn(said) ?? openedOn, language)].filter(Boolean).join(' · '),
         }))}
       />
     </section>

@@ -4,7 +4,7 @@ import type { Answers } from '#procedures'
 import { answersInWords, type CaseShown, formOf, type Guide, saidBefore } from '../../../shared/core/cases/said.ts'
 import type { Problem } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
-import { useSay, useT } from '../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { Facts } from '../../ui/Facts.tsx'
 import { LastWord } from './LastWord.tsx'
 import { Questions } from './Questions.tsx'
@@ -26,7 +26,7 @@ interface StepFormProps {
 
 export function StepForm({ whole, guide, step, back, busy, problem, take, onDone, kept, onKeep }: StepFormProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { form = null, again = false, words } = whole.steps.find((one) => one.step === step) ?? {}
   const [answers, setAnswers] = useState<Answers>(() => kept ?? (again ? saidBefore(guide, whole.entries, form) : {}))
   const [entryId] = useState(newId)
@@ -57,12 +57,12 @@ export function StepForm({ whole, guide, step, back, busy, problem, take, onDone
         }
       }}
     >
-      {form === null && words !== undefined && <p className="lead">{t('mobile.services.aboutTo', { step: say(words) })}</p>}
+      {form === null && words !== undefined && <p className="lead">{t('mobile.services.aboutTo', { step: localize(words) })}</p>}
       <LastWord whole={whole} guide={guide} />
       {/* Whoever judges or answers reads what it is about. */}
       {opening !== undefined && opening.form !== form && (
         <section className="card">
-          <Facts rows={answersInWords(formOf(guide, opening.form), saidBefore(guide, whole.entries, opening.form), say)} />
+          <Facts rows={answersInWords(formOf(guide, opening.form), saidBefore(guide, whole.entries, opening.form), localize)} />
         </section>
       )}
     </Questions>

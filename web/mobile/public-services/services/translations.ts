@@ -1,7 +1,7 @@
 /** Words and styles of the catalogue come with its pages, not with the first visit. */
-import { addWords } from '../../../shared/i18n.ts'
+import { addTranslations } from '../../../shared/i18n.ts'
 import en from '../../../shared/public-services/services/i18n/items.en.json'
 import zh from '../../../shared/public-services/services/i18n/items.zh.json'
 import './items.css'
 
-addWords({ items: zh }, { items: en })
+addTranslations({ items: zh }, { items: en })

@@ -4,10 +4,10 @@ import { listShown } from '#contract/core/publicCases'
 import { getCalls, getStation } from '#contract/public-services/stations'
 import { showDay } from '../../../shared/dates.ts'
 import { isKiosk } from '../../../shared/device.ts'
-import { useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import '../../../shared/public-services/stations/translations.ts'
-import { Asked } from '../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Facts } from '../../ui/Facts.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { Rows } from '../../ui/Rows.tsx'
@@ -15,28 +15,28 @@ import { Apply } from '../services/Apply.tsx'
 
 export function Station({ id }: { id: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
-  const asked = useOperation(getStation, { params: { stationId: id } })
+  const request = useOperation(getStation, { params: { stationId: id } })
   const and = t('shared.confirmers.and')
   return (
-    <Page title={asked.data?.name ?? t('stations.title')} {...(!isKiosk && { back: '/agencies' })}>
-      <Asked asked={asked}>
+    <Page title={request.data?.name ?? t('stations.title')} {...(!isKiosk && { back: '/agencies' })}>
+      <QueryBoundary asked={request}>
         {({ hours, days, closed, address, way, wheelchair, phone, posts, offers, books, areaCode }) => {
           const facts = (
             <section className="card" aria-label={t('stations.about')}>
               <Facts
                 rows={[
                   [t('mobile.agencies.hours'), hours || t('stations.notSaid')],
-                  [t('stations.days'), days.map(say).join(and)],
+                  [t('stations.days'), days.map(localize).join(and)],
                   [t('mobile.agencies.address'), address],
                   [t('stations.way'), way],
-                  [t('stations.wheelchair'), wheelchair === null ? t('stations.notSaid') : say(wheelchair)],
+                  [t('stations.wheelchair'), wheelchair === null ? t('stations.notSaid') : localize(wheelchair)],
                   [
                     t('stations.posts'),
                     posts.map(({ role, count }) => t('stations.post', { name: t(roleNames.words[role]), n: count })).join(and),
                   ],
-                  [t('stations.offers'), offers.map(say).join(and)],
+                  [t('stations.offers'), offers.map(localize).join(and)],
                 ]}
               />
               {phone !== '' && !isKiosk && (
@@ -76,7 +76,7 @@ export function Station({ id }: { id: string }) {
             </>
           )
         }}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }
@@ -95,7 +95,7 @@ function Waiting({ id }: { id: string }) {
 
 function Posted({ area }: { area: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const items = useOperation(listShown, { query: { postedAt: area, limit: 12 } }).data?.items ?? []
   if (items.length === 0) return null
@@ -103,7 +103,11 @@ function Posted({ area }: { area: string }) {
     <section aria-labelledby="posted">
       <h2 id="posted">{t('stations.posted')}</h2>
       <Rows
-        rows={items.map(({ id, name, column, on }) => ({ href: `/news/${id}`, name, note: `${say(column)} · ${showDay(on, language)}` }))}
+        rows={items.map(({ id, name, column, on }) => ({
+          href: `/news/${id}`,
+          name,
+          note: `${localize(column)} · ${showDay(on, language)}`,
+        }))}
       />
     </section>
   )
@@ -111,12 +115,12 @@ function Posted({ area }: { area: string }) {
 
 /** 预约办事 from the page of a station: nobody is asked where. */
 export function Book({ id }: { id: string }) {
-  const asked = useOperation(getStation, { params: { stationId: id } })
+  const request = useOperation(getStation, { params: { stationId: id } })
   return (
-    <Asked asked={asked}>
+    <QueryBoundary asked={request}>
       {({ name }) => (
         <Apply code="appointment" from={{ href: `/stations/${id}`, name, known: { station: { entryId: id, name, organisationId: id } } }} />
       )}
-    </Asked>
+    </QueryBoundary>
   )
 }

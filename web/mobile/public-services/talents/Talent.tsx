@@ -4,7 +4,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { listProcedures } from '#contract/core/procedures'
 import { getMyTalentCard } from '#contract/public-services/talents'
 import { showDay } from '../../../shared/dates.ts'
-import { addWords, useLanguage, useSay, useT } from '../../../shared/i18n.ts'
+import { addTranslations, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import en from '../../../shared/public-services/talents/i18n/talent.en.json'
 import zh from '../../../shared/public-services/talents/i18n/talent.zh.json'
 import { useOperation } from '../../../shared/query.ts'
@@ -14,25 +14,25 @@ import { Page } from '../../ui/Page.tsx'
 import { Rows } from '../../ui/Rows.tsx'
 import { Apply } from '../services/Apply.tsx'
 
-addWords({ talent: zh }, { talent: en })
+addTranslations({ talent: zh }, { talent: en })
 
 type Card = NonNullable<ReturnsOf<typeof getMyTalentCard>['card']>
 
 /** @param service the one that is being claimed */
 export function Talent({ service }: { service: string | undefined }) {
   const t = useT()
-  const say = useSay()
-  const asked = useOperation(getMyTalentCard, {})
+  const localize = useLocalize()
+  const request = useOperation(getMyTalentCard, {})
   const isOffered = useOperation(listProcedures, {}).data?.items.some(({ code }) => code === 'talent') !== false
-  const card = asked.data?.card
+  const card = request.data?.card
   const chosen = card?.policies.find(({ code }) => code === service)
   if (chosen !== undefined) {
-    const name = t('talent.promise', { name: say(chosen.words), gives: say(chosen.gives), takes: say(chosen.takes) })
+    const name = t('talent.promise', { name: localize(chosen.words), gives: localize(chosen.gives), takes: localize(chosen.takes) })
     return <Apply code="talent-service" from={{ href: '/talent', name, known: { service } }} />
   }
   return (
     <Page title={t('talent.title')} back="/services">
-      {card === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+      {card === undefined && (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
       {card === null &&
         (isOffered ? (
           <Rows rows={[{ href: '/services/talent', name: t('talent.none'), note: t('talent.how') }]} />
@@ -46,20 +46,20 @@ export function Talent({ service }: { service: string | undefined }) {
 
 function Held({ card: { caseId, holder, track, validUntil, policies } }: { card: Card }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const open = policies.filter(({ holds, claimed }) => holds && claimed === null)
   const closed = policies.filter(({ holds, claimed }) => !holds && claimed === null)
   const note = validUntil === null ? undefined : t('talent.until', { day: showDay(validUntil, language) })
   return (
     <>
-      <Rows rows={[{ href: `/cases/${caseId}`, name: `${holder} · ${say(track)}`, note }]} />
+      <Rows rows={[{ href: `/cases/${caseId}`, name: `${holder} · ${localize(track)}`, note }]} />
       {policies.map(
         ({ code, words, claimed }) =>
           claimed !== null && (
-            <section key={code} className="card" aria-label={say(words)}>
+            <section key={code} className="card" aria-label={localize(words)}>
               <h2>
-                {say(words)} <span className="flag">{say(claimed.stands)}</span>
+                {localize(words)} <span className="flag">{localize(claimed.stands)}</span>
               </h2>
               {claimed.dueOn !== null && <p>{t('talent.due', { day: showDay(claimed.dueOn, language) })}</p>}
               {claimed.telephone !== '' && (
@@ -77,14 +77,14 @@ function Held({ card: { caseId, holder, track, validUntil, policies } }: { card:
       <Rows
         rows={open.map(({ code, words, why, source }) => ({
           href: `/talent/${code}`,
-          name: source === null ? t('talent.example', { name: say(words) }) : say(words),
-          note: source === null ? say(why) : `${say(why)} ${say(source)}`,
+          name: source === null ? t('talent.example', { name: localize(words) }) : localize(words),
+          note: source === null ? localize(why) : `${localize(why)} ${localize(source)}`,
         }))}
       />
       {closed.length > 0 && (
         <section className="card">
           <h2>{t('talent.mayNot')}</h2>
-          <Facts rows={closed.map(({ words, why }) => [say(words), say(why)])} />
+          <Facts rows={closed.map(({ words, why }) => [localize(words), localize(why)])} />
         </section>
       )}
       {policies.some(({ source }) => source === null) && <p className="note">{t('talent.examples')}</p>}

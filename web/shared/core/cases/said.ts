@@ -5,12 +5,12 @@ import type { getProcedure } from '#contract/core/procedures'
 import type { ReturnsOf } from '#contract/operation'
 import type { getShown } from '#contract/core/publicCases'
 import { showDay, showUntil, timeOf } from '../../dates.ts'
-import { currentLanguage, word } from '../../i18n.ts'
+import { currentLanguage, translate } from '../../i18n.ts'
 import {
   type Answers,
   asked,
   type Attached,
-  type Carried,
+  type CompiledCondition,
   type Chosen,
   type Field,
   type Form,
@@ -31,7 +31,8 @@ export type Guide = ReturnsOf<typeof getProcedure>
 type Say = (words: { zh: string; en: string }) => string
 
 /** The contract tells fields as plain data; here they are run. */
-export const formOf = (guide: Guide, name: string | null): Form<Carried> => (guide.forms[name ?? ''] ?? {}) as unknown as Form<Carried>
+export const formOf = (guide: Guide, name: string | null): Form<CompiledCondition> =>
+  (guide.forms[name ?? ''] ?? {}) as unknown as Form<CompiledCondition>
 
 /** The guide without a question of its opening whose answer is known. */
 export function without(guide: Guide, key: string): Guide {
@@ -50,32 +51,32 @@ export function knownFrom(shown: ReturnsOf<typeof getShown> | undefined, procedu
 }
 
 /** One answer as people read it. */
-export function answerInWords({ type, options = {} }: Field<Carried>, value: unknown, say: Say): string {
+export function answerInWords({ type, options = {} }: Field<CompiledCondition>, value: unknown, say: Say): string {
   if (isSentence(value)) return say(value)
-  if (type === 'yes/no') return word(value === true ? 'shared.answer.yes' : 'shared.answer.no')
-  if (type === 'money') return word('shared.answer.yuan', { amount: (Number(value) / 100).toFixed(2) })
+  if (type === 'yes/no') return translate(value === true ? 'shared.answer.yes' : 'shared.answer.no')
+  if (type === 'money') return translate('shared.answer.yuan', { amount: (Number(value) / 100).toFixed(2) })
   if (type === 'person') {
     const { name, identityNumber, phone } = value as Person
     return [name, identityNumber, phone].filter((part) => part !== '').join(' ')
   }
   if (type === 'member' || type === 'entry') return (value as Member).name
   if (type === 'files' && (value as Attached[]).length > mostOf.files)
-    return word('shared.answer.pages', { count: (value as Attached[]).length })
-  if (type === 'files') return (value as Attached[]).map(({ name }) => name).join(word('shared.confirmers.and'))
+    return translate('shared.answer.pages', { count: (value as Attached[]).length })
+  if (type === 'files') return (value as Attached[]).map(({ name }) => name).join(translate('shared.confirmers.and'))
   if (type === 'spot') return groundAsText(spotsIn(value).map(rounded))
-  if (type === 'outline') return word('shared.answer.corners', { corners: spotsIn(value).length })
+  if (type === 'outline') return translate('shared.answer.corners', { corners: spotsIn(value).length })
   if (type === 'day') return showDay(value as string, currentLanguage())
   if (type === 'account') return (value as string).replaceAll(/(\d{4})(?=\d)/g, '$1 ')
   const chosen = Array.isArray(value) ? (value as string[]) : [String(value)]
-  return chosen.map((one) => (options[one] === undefined ? one : say(options[one]))).join(word('shared.confirmers.and'))
+  return chosen.map((one) => (options[one] === undefined ? one : say(options[one]))).join(translate('shared.confirmers.and'))
 }
 
 /** What only steers the case: a yes or no that was brought, and where a page of its own shows the form, all that is short and not in lists. */
-const isForMachine = (form: Form<Carried>, { brought, type, listed, long }: Field<Carried>): boolean =>
+const isForMachine = (form: Form<CompiledCondition>, { brought, type, listed, long }: Field<CompiledCondition>): boolean =>
   brought === true && (type === 'yes/no' || (listed !== true && long !== true && Object.values(form).some((field) => field.type === 'own')))
 
 /** Questions that were answered, with their answers. */
-export const answersInWords = (form: Form<Carried>, answers: Answers, say: Say): [question: string, answer: string][] =>
+export const answersInWords = (form: Form<CompiledCondition>, answers: Answers, say: Say): [question: string, answer: string][] =>
   [...asked(form, answers), ...Object.entries(form).filter(([, field]) => isKnown(field) && !isForMachine(form, field))].flatMap(
     ([key, field]): [string, string][] =>
       answers[key] === undefined || field.type === 'own'

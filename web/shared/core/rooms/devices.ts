@@ -1,6 +1,6 @@
 /** One's own microphone and camera: on at first, afterwards as one left them, and a plain word when the device will not give them. */
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { keep, kept } from '../../device.ts'
+import { saveLocal, loadLocal } from '../../device.ts'
 import type { Connection, Source } from '../../video/connection.ts'
 import { camera, sharedScreen } from '../../video/sources.ts'
 
@@ -32,7 +32,7 @@ interface Chosen {
 
 /** What was last chosen on this device, if at this seat: a reload, a second window or a new host switches nothing on. */
 function chosenAt(seatId: string, isQuiet: boolean): Chosen {
-  const last = JSON.parse(kept('room') ?? 'null') as Chosen | null
+  const last = JSON.parse(loadLocal('room') ?? 'null') as Chosen | null
   return last?.seatId === seatId ? last : { seatId, isMuted: isQuiet, hasCamera: true }
 }
 
@@ -41,7 +41,7 @@ export function useDevices(connection: Connection, seatId: string, isQuiet: bool
   const [trouble, setTrouble] = useState<Partial<Record<Device, Trouble | undefined>>>({})
   const [which, setWhich] = useState<Which>('user')
   const chosen = useRef(chosenAt(seatId, isQuiet))
-  const choose = useCallback((change: Partial<Chosen>) => keep('room', JSON.stringify(Object.assign(chosen.current, change))), [])
+  const choose = useCallback((change: Partial<Chosen>) => saveLocal('room', JSON.stringify(Object.assign(chosen.current, change))), [])
   const tried = useCallback(
     (device: Device, work: Promise<void>) =>
       work.then(

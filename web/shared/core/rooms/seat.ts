@@ -35,10 +35,13 @@ export function useSeat(seat: Seat) {
   const [line, setLine] = useState<{ connection: Connection; live: View }>()
   const [problem, setProblem] = useState<Problem>()
   const isOver = line?.live.state === 'ended'
-  const asked = useOperation(getRoom, atSeat<typeof getRoom>(seat), { staleTime: 0, ...(!isOver && { refetchInterval: lookMilliseconds }) })
-  const { refetch, error } = asked
+  const request = useOperation(getRoom, atSeat<typeof getRoom>(seat), {
+    staleTime: 0,
+    ...(!isOver && { refetchInterval: lookMilliseconds }),
+  })
+  const { refetch, error } = request
   // What is remembered of an earlier visit may say that it has ended.
-  const room = asked.isFetchedAfterMount ? asked.data : undefined
+  const room = request.isFetchedAfterMount ? request.data : undefined
   useEffect(() => {
     const connection = joinRoom({
       grant: () =>
@@ -62,7 +65,7 @@ export function useSeat(seat: Seat) {
   const state = line?.live.state
   useEffect(() => void (state !== 'connecting' && state !== undefined && refetch()), [state, refetch])
   // Whatever the engine still allows: the platform's word ends it.
-  const isOut = asked.isFetchedAfterMount && (error ? [401, 404].includes(error.status) : room?.state !== 'OPEN')
+  const isOut = request.isFetchedAfterMount && (error ? [401, 404].includes(error.status) : room?.state !== 'OPEN')
   const connection = line?.connection
   useEffect(() => void (isOut && connection?.leave()), [isOut, connection])
   const act: Here['act'] = (operation, given) => {

@@ -1,9 +1,9 @@
 /** Words and styles of video rooms come with their pages, not with the first visit. */
-import { addWords } from '../../i18n.ts'
+import { addTranslations } from '../../i18n.ts'
 import en from './i18n/rooms.en.json'
 import zh from './i18n/rooms.zh.json'
 import './room.css'
 
-addWords({ rooms: zh }, { rooms: en })
+addTranslations({ rooms: zh }, { rooms: en })
 
 export { useT } from '../../i18n.ts'

@@ -4,7 +4,7 @@ import { listGroups, putGroup } from '#contract/directory/groups'
 import type { ReturnsOf } from '#contract/operation'
 import { call, type Problem } from '../../client.ts'
 import { newId } from '../../device.ts'
-import { useSay, useT } from '../../i18n.ts'
+import { useLocalize, useT } from '../../i18n.ts'
 import { among, type Questions, useAnswers } from '../../questions.ts'
 import { useAction, useOperation } from '../../query.ts'
 
@@ -15,9 +15,11 @@ export const useGroups = (organisationId: string) => useOperation(listGroups, { 
 
 /** Everybody's name, told apart from others who are called the same. */
 function useNames({ people }: Branch): Map<string, string> {
-  const say = useSay()
+  const localize = useLocalize()
   const t = useT()
-  return new Map(people.map(({ id, name, apart }) => [id, apart === null ? name : t('shared.groups.apart', { name, apart: say(apart) })]))
+  return new Map(
+    people.map(({ id, name, apart }) => [id, apart === null ? name : t('shared.groups.apart', { name, apart: localize(apart) })]),
+  )
 }
 
 /** Who leads a group, if anybody does, and who is in it, in words. */

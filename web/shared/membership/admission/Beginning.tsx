@@ -5,7 +5,7 @@ import { openCase } from '#contract/core/cases'
 import { stages } from '#contract/directory/members'
 import { getProcedure } from '#contract/core/procedures'
 import { holds } from '#contract/roles'
-import type { Answers, Carried, Form } from '#procedures'
+import type { Answers, CompiledCondition, Form } from '#procedures'
 import { formOf } from '../../core/cases/said.ts'
 import { newId } from '../../device.ts'
 import { useT } from '../../i18n.ts'
@@ -91,7 +91,7 @@ export function Joining({ organisationId, face, onBegun, toJoin }: BeginningProp
         </ul>
       ) : (
         <face.Form
-          form={Object.fromEntries(form) as Form<Carried>}
+          form={Object.fromEntries(form) as Form<CompiledCondition>}
           name={`admission.${chosen.memberId}`}
           act={t('admission.join.act')}
           before={{}}

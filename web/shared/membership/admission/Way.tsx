@@ -3,7 +3,7 @@ import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { getAdmissionFile, motions as motionNames, paperMarks, putOnAgenda } from '#contract/membership/admission'
 import { takeStep } from '#contract/core/cases'
-import type { Answers, Carried, Form } from '#procedures'
+import type { Answers, CompiledCondition, Form } from '#procedures'
 import { callForFile } from '../../client.ts'
 import { newId } from '../../device.ts'
 import { useT } from '../../i18n.ts'
@@ -86,7 +86,7 @@ function Acts({ admission, face }: WayProps) {
       {chosen !== undefined ? (
         <face.Form
           key={chosen.step}
-          form={chosen.form as unknown as Form<Carried>}
+          form={chosen.form as unknown as Form<CompiledCondition>}
           name={`${caseId}.${chosen.step}.${seen}`}
           act={t(chosen.words)}
           before={chosen.known}
@@ -121,7 +121,7 @@ function Acts({ admission, face }: WayProps) {
   )
 }
 
-const answered = (key: string, value: string): Carried => ['==', ['.', ['id', 'answers'], key], ['value', value]]
+const answered = (key: string, value: string): CompiledCondition => ['==', ['.', ['id', 'answers'], key], ['value', value]]
 
 /** @param isNext the step waits for a meeting; otherwise one may only be asked to cancel a probation */
 function Meeting({ admission, meeting, face, isNext }: WayProps & { meeting: NonNullable<Admission['meeting']>; isNext: boolean }) {
@@ -135,7 +135,7 @@ function Meeting({ admission, meeting, face, isNext }: WayProps & { meeting: Non
   const [first] = motions
   const [day = ''] = [today(), next?.earliest?.day ?? ''].toSorted().toReversed()
   const meetings = [...free.map((one) => [one.id, shown(`${dayShown(one.day)} ${one.title}`)]), ['new', shown(t('admission.meeting.new'))]]
-  const form: Form<Carried> = {
+  const form: Form<CompiledCondition> = {
     motion: question('admission.meeting.motion', 'one of', {
       options: Object.fromEntries(motions.map((motion) => [motion, motionNames.words[motion]])),
     }),

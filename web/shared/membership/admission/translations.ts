@@ -2,22 +2,22 @@
 import type { ComponentType, ReactNode } from 'react'
 import type { getAdmission, listAdmissions } from '#contract/membership/admission'
 import type { ReturnsOf } from '#contract/operation'
-import type { Answers, Carried, Field, Form } from '#procedures'
+import type { Answers, CompiledCondition, Field, Form } from '#procedures'
 import type { Problem } from '../../client.ts'
 import { dayOf, showDay } from '../../dates.ts'
-import { addWords, currentLanguage, word } from '../../i18n.ts'
+import { addTranslations, currentLanguage, translate } from '../../i18n.ts'
 import en from './i18n/admission.en.json'
 import zh from './i18n/admission.zh.json'
 import './admission.css'
 
-addWords({ admission: zh }, { admission: en })
+addTranslations({ admission: zh }, { admission: en })
 
 export type Admission = ReturnsOf<typeof getAdmission>
 export type Board = ReturnsOf<typeof listAdmissions>
 export type Row = Board['items'][number]
 
 export interface FormProps {
-  form: Form<Carried>
+  form: Form<CompiledCondition>
   /** By which what is typed is found again. */
   name: string
   act: string
@@ -40,8 +40,8 @@ export interface Face {
 export const shown = (text: string) => ({ zh: text, en: text })
 
 /** A question that is no step of the procedure. */
-export const question = (key: string, type: Field['type'], more: Partial<Field<Carried>> = {}): Field<Carried> => ({
-  words: shown(word(key)),
+export const question = (key: string, type: Field['type'], more: Partial<Field<CompiledCondition>> = {}): Field<CompiledCondition> => ({
+  words: shown(translate(key)),
   type,
   ...more,
 })
@@ -51,28 +51,28 @@ export const today = (): string => dayOf(new Date())
 export const dayShown = (day: string): string => showDay(day, currentLanguage())
 
 export const stepInWords = ({ number, words }: Pick<NonNullable<Row['next']>, 'number' | 'words'>): string =>
-  word('admission.step', { number, words: word(words) })
+  translate('admission.step', { number, words: translate(words) })
 
 /** Namesakes are told apart as on the agenda of a meeting. */
 export const nameAmong = (row: Row, all: readonly Row[]): string =>
-  all.some(({ name, memberId }) => name === row.name && memberId !== row.memberId) ? word('admission.tagged', row) : row.name
+  all.some(({ name, memberId }) => name === row.name && memberId !== row.memberId) ? translate('admission.tagged', row) : row.name
 
 /** The days that matter now: from when, while that is still ahead, and until when. */
 export const daysOf = ({ next }: Row): string =>
   [
     next?.earliest && (next.earliest.day > today() || next.ahead !== null)
-      ? word('admission.from', { day: dayShown(next.earliest.day) })
+      ? translate('admission.from', { day: dayShown(next.earliest.day) })
       : '',
-    next?.latest ? word('admission.until', { day: dayShown(next.latest.day) }) : '',
-    next?.ahead ? word(next.ahead) : '',
+    next?.latest ? translate('admission.until', { day: dayShown(next.latest.day) }) : '',
+    next?.ahead ? translate(next.ahead) : '',
   ]
     .filter(Boolean)
     .join(' · ')
 
 export function lacking({ missing }: Row): string {
-  const [first, ...others] = missing.map((paper) => word(paper))
+  const [first, ...others] = missing.map((paper) => translate(paper))
   if (first === undefined) return ''
   return others.length === 0
-    ? word('admission.lacks', { papers: first })
-    : word('admission.lacksMany', { paper: first, count: missing.length })
+    ? translate('admission.lacks', { papers: first })
+    : translate('admission.lacksMany', { paper: first, count: missing.length })
 }

@@ -1,7 +1,17 @@
 /** 核定: what is known stands filled in, and the sum is explained while it is typed. */
 import { useState } from 'react'
 import { categories, putAssessments } from '#contract/membership/dues'
-import { declaredAmiss, duesCategories, type DuesCategory, fenOf, fixedDues, inYuan, lastMonthAhead, monthlyDues, type When } from '#rules'
+import {
+  declaredAmiss,
+  duesCategories,
+  type DuesCategory,
+  fenOf,
+  fixedDues,
+  inYuan,
+  lastMonthAhead,
+  monthlyDues,
+  type RuleContext,
+} from '#rules'
 import { call } from '../../client.ts'
 import { useT } from '../../i18n.ts'
 import type { Account } from './Account.tsx'
@@ -22,7 +32,7 @@ const typedOf = ({ category, fen, from }: NonNullable<Payer['proposed']>): Typed
 })
 
 /** What is sent of it; undefined until it can be. */
-function itemOf({ category, amount, from }: Typed, when: When) {
+function itemOf({ category, amount, from }: Typed, when: RuleContext) {
   if (category === '') return undefined
   const item = { category, fen: fenOf(amount) ?? null, from }
   return declaredAmiss(item, when) === undefined ? item : undefined

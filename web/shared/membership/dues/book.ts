@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import type { DuesBook } from '#contract/membership/dues'
 import { monthAfter } from '#rules'
-import { word } from '../../i18n.ts'
+import { translate } from '../../i18n.ts'
 import { months } from './translations.ts'
 
 export type Book = z.output<typeof DuesBook>
@@ -13,7 +13,8 @@ export interface InBook {
 }
 
 /** 王伟, or 王伟（1962年生）where there are two. */
-export const nameOf = ({ name, apart }: Payer): string => (apart === null ? name : word('dues.apart', { name, apart: word(apart) }))
+export const nameOf = ({ name, apart }: Payer): string =>
+  apart === null ? name : translate('dues.apart', { name, apart: translate(apart) })
 
 /** Months to choose from, the latest first. */
 export function monthOptions(first: string, last: string): [string, string][] {

@@ -4,7 +4,7 @@ import type { Operation } from '#contract/operation'
 import { callForFile, type Input, type Problem } from '../../client.ts'
 import { newId } from '../../device.ts'
 import { useT } from '../../i18n.ts'
-import { useWork } from '../../query.ts'
+import { useAsyncAction } from '../../query.ts'
 import { useFile } from '../../download.ts'
 
 export function Refused({ problem }: { problem: Problem | null }) {
@@ -71,7 +71,7 @@ interface SendingProps {
 /** Fields, and the button that sends them. */
 export function Sending({ act, ready = true, send, onDone, children }: SendingProps) {
   const [id, setId] = useState(newId)
-  const { run, busy, problem } = useWork((fields: FormData) => send((name) => (fields.get(name) as string | null)?.trim() ?? '', id))
+  const { run, busy, problem } = useAsyncAction((fields: FormData) => send((name) => (fields.get(name) as string | null)?.trim() ?? '', id))
   const beginAnew = () => {
     setId(newId())
     onDone?.()

@@ -1,20 +1,20 @@
 /** Words and styles of 党费 come with its pages, not with the first visit. */
-import { inYuan, monthsInWords, type When } from '#rules'
+import { inYuan, monthsInWords, type RuleContext } from '#rules'
 import { dayOf } from '../../dates.ts'
-import { addWords, word } from '../../i18n.ts'
+import { addTranslations, translate } from '../../i18n.ts'
 import en from './i18n/dues.en.json'
 import zh from './i18n/dues.zh.json'
 import { useCounty } from '../../localRules.ts'
 import './dues.css'
 
-addWords({ dues: zh }, { dues: en })
+addTranslations({ dues: zh }, { dues: en })
 
-export const yuan = (fen: number): string => word('dues.yuan', { amount: inYuan(fen) })
-export const months = (first: string, last = first): string => word(monthsInWords(first, last))
+export const yuan = (fen: number): string => translate('dues.yuan', { amount: inYuan(fen) })
+export const months = (first: string, last = first): string => translate(monthsInWords(first, last))
 const today = (): string => dayOf(new Date())
 export const thisMonth = (): string => today().slice(0, 7)
 export const paidWords = (until: string | null): string =>
-  until === null ? word('dues.nonePaid') : word('dues.paidUntil', { month: months(until) })
+  until === null ? translate('dues.nonePaid') : translate('dues.paidUntil', { month: months(until) })
 
 /** The same arithmetic runs here as in the server: today, in the county one acts in. */
-export const useWhen = (): When => ({ on: today(), at: useCounty() ?? '000000' })
+export const useWhen = (): RuleContext => ({ on: today(), at: useCounty() ?? '000000' })

@@ -1,13 +1,13 @@
 /** Candidates are named by the organisation and approved by its superior, together with those who are not to be expected. */
 import { useState } from 'react'
 import { electedOffices, exclusionReasons } from '#contract/membership/elections'
-import { leastCandidates, type Slate, slateAmiss, type When } from '#rules'
+import { leastCandidates, type Slate, slateAmiss, type RuleContext } from '#rules'
 import { dayOf } from '../../dates.ts'
 import { useT } from '../../i18n.ts'
 import { Form, Line, One, type Sending, Some, Sums } from './controls.tsx'
 import { called, type Election } from './translations.ts'
 
-export function Nominating({ election, when, sending }: { election: Election; when: When; sending: Sending }) {
+export function Nominating({ election, when, sending }: { election: Election; when: RuleContext; sending: Sending }) {
   const t = useT()
   const { course, day, names, nomination, left } = election
   const { committee, elected, open, plan } = course

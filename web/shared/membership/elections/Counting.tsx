@@ -1,7 +1,7 @@
 /** 计票单: the tellers' numbers are typed, and every sum follows them. Votes against are what is left. */
 import { useState } from 'react'
-import { judgeCount, type Round, type Sitting, toWin, type When } from '#rules'
-import { useSay, useT } from '../../i18n.ts'
+import { judgeCount, type Round, type Sitting, toWin, type RuleContext } from '#rules'
+import { useLocalize, useT } from '../../i18n.ts'
 import { draftOf, keepDraft } from '../../offline/drafts.ts'
 import { useSession } from '../../session.tsx'
 import { Figure, Form, One, type Sending, Sums } from './controls.tsx'
@@ -11,7 +11,7 @@ interface CountingProps {
   election: Election
   round: Round
   sitting: Sitting
-  when: When
+  when: RuleContext
   /** Under which what is typed is kept on this device. */
   draft: string
   sending: Sending
@@ -19,7 +19,7 @@ interface CountingProps {
 
 export function Counting({ election: { names, day }, round, sitting, when, draft, sending }: CountingProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { accountId } = useSession().me
   const [typed, setTyped] = useState(() => (draftOf(accountId, draft) as Record<string, string> | null) ?? {})
   const type = (key: string) => (value: string) => {
@@ -72,7 +72,7 @@ export function Counting({ election: { names, day }, round, sitting, when, draft
               <p className="apart">
                 <b>{isWritten ? t('elections.count.written', { name: names[id] }) : names[id]}</b>
                 {isWhole && line && (
-                  <span className={{ ELECTED: 'ok', TIED: 'wait', NOT_ELECTED: 'quiet' }[line.result]}>{say(line.why)}</span>
+                  <span className={{ ELECTED: 'ok', TIED: 'wait', NOT_ELECTED: 'quiet' }[line.result]}>{localize(line.why)}</span>
                 )}
               </p>
               <div className="election-figures">
@@ -99,7 +99,7 @@ export function Counting({ election: { names, day }, round, sitting, when, draft
                   </>
                 )}
               </div>
-              {fault?.field === id && <p className="bad">{say(fault.sentence)}</p>}
+              {fault?.field === id && <p className="bad">{localize(fault.sentence)}</p>}
             </div>
           )
         })}

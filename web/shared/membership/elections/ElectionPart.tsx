@@ -2,11 +2,11 @@
 import type { ComponentType } from 'react'
 import { getCaseFile } from '#contract/core/caseDocuments'
 import { dropOutReasons, exclusionReasons, getElection, getElectionPaper } from '#contract/membership/elections'
-import { judgeCount, type Slate, type When } from '#rules'
+import { judgeCount, type Slate, type RuleContext } from '#rules'
 import { Attachments } from '../../core/cases/Attachments.tsx'
 import { type CaseShown, latestTo } from '../../core/cases/said.ts'
 import { callForFile } from '../../client.ts'
-import { useSay, useT } from '../../i18n.ts'
+import { useLocalize, useT } from '../../i18n.ts'
 import type { PlaceLinkProps } from '../../PlaceLink.tsx'
 import { useOperation } from '../../query.ts'
 import { useSession } from '../../session.tsx'
@@ -27,7 +27,7 @@ export const ElectionPart = (props: PartProps) => <Part key={props.whole.entries
 
 function Part({ organisationId, whole, PlaceLink }: PartProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { post } = useSession()
   const params = { organisationId, caseId: whole.id }
   const { data: election, error, refetch } = useOperation(getElection, { params, query: {} }, { staleTime: 0 })
@@ -87,7 +87,7 @@ function Part({ organisationId, whole, PlaceLink }: PartProps) {
               disabled={papers.taking !== undefined}
               onClick={() => papers.take(paper)}
             >
-              {say(words)}
+              {localize(words)}
             </button>
           ))}
         </div>
@@ -120,10 +120,10 @@ function Counted({
 }: {
   election: Election
   sheet: Election['sheets'][number]
-  when: When
+  when: RuleContext
 }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { lines, sums, isVoid } = judgeCount(round, sitting, tally, when)
   return (
     <section className="card">
@@ -133,7 +133,7 @@ function Counted({
       {lines.map(({ memberId, agree, result, why }) => (
         <p key={memberId} className="apart">
           <span>{t('elections.votes', { name: election.names[memberId], votes: agree })}</span>
-          <span className={result === 'ELECTED' && !struck ? 'ok' : 'quiet'}>{say(why)}</span>
+          <span className={result === 'ELECTED' && !struck ? 'ok' : 'quiet'}>{localize(why)}</span>
         </p>
       ))}
       <Sums sums={[...notes, ...sums]} isBad={isVoid} />

@@ -6,7 +6,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { addDays, committeeAdvice, electionTiming, extensionOf, leastCandidates } from '#rules'
 import { dayOf } from '../../dates.ts'
 import { newId } from '../../device.ts'
-import { useSay, useT } from '../../i18n.ts'
+import { useLocalize, useT } from '../../i18n.ts'
 import { useAction, useOperation } from '../../query.ts'
 import { Failed, Loading } from '../../states.tsx'
 import { Figure, Form, Line, Some, Sums } from './controls.tsx'
@@ -19,12 +19,12 @@ interface RequestProps {
 }
 
 export function ElectionRequest({ organisationId, onOpened }: RequestProps) {
-  const say = useSay()
+  const localize = useLocalize()
   const { data, error, refetch, isFetchedAfterMount } = useOperation(getElectionOutlook, { params: { organisationId } }, { staleTime: 0 })
   const runningId = isFetchedAfterMount ? data?.runningId : null
   useEffect(() => void (runningId && onOpened(runningId)), [runningId, onOpened])
   if (data === undefined || !isFetchedAfterMount) return error ? <Failed problem={error} retry={() => void refetch()} /> : <Loading />
-  if (data.refusal !== null) return <p className="card">{say(data.refusal)}</p>
+  if (data.refusal !== null) return <p className="card">{localize(data.refusal)}</p>
   return data.runningId === null ? <Asking organisationId={organisationId} outlook={data} /> : <Loading />
 }
 

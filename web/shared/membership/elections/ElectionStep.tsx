@@ -3,10 +3,10 @@ import { type ComponentType, useEffect, useState } from 'react'
 import { takeStep } from '#contract/core/cases'
 import { dropOutReasons, getElection } from '#contract/membership/elections'
 import { seatRoles } from '#contract/directory/organisations'
-import { judgeSitting, tellersAmiss, tellersAmong, type When } from '#rules'
+import { judgeSitting, tellersAmiss, tellersAmong, type RuleContext } from '#rules'
 import type { CaseShown } from '../../core/cases/said.ts'
 import { newId } from '../../device.ts'
-import { useSay, useT } from '../../i18n.ts'
+import { useLocalize, useT } from '../../i18n.ts'
 import { keepDraft } from '../../offline/drafts.ts'
 import type { PlaceLinkProps } from '../../PlaceLink.tsx'
 import { useAction, useOperation } from '../../query.ts'
@@ -26,13 +26,13 @@ interface StepProps {
 }
 
 export function ElectionStep({ organisationId, whole, step, PlaceLink, onDone }: StepProps) {
-  const say = useSay()
+  const localize = useLocalize()
   const { accountId } = useSession().me
   // What was typed is typed upon what was seen then.
   const [{ entryId, seen }] = useState(() => ({ entryId: newId(), seen: whole.entries.length }))
   const [on, setOn] = useState<string>()
   const params = { organisationId, caseId: whole.id }
-  const asked = useOperation(
+  const request = useOperation(
     getElection,
     { params, query: { on: on || undefined } },
     { keep: true, staleTime: 0, ...(step.form === 'sitting' && { refetchInterval: 5000 }) },
@@ -40,8 +40,8 @@ export function ElectionStep({ organisationId, whole, step, PlaceLink, onDone }:
   const { run, busy, problem } = useAction(takeStep)
   // This step or another has been taken: what holds now is read first.
   useEffect(() => void (whole.entries.length !== seen && onDone()), [whole.entries.length, seen, onDone])
-  const election = asked.data
-  if (election === undefined) return asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />
+  const election = request.data
+  if (election === undefined) return request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />
   const draft = `election.${whole.id}.${seen}`
   async function send(answers: Record<string, unknown>) {
     try {
@@ -56,7 +56,7 @@ export function ElectionStep({ organisationId, whole, step, PlaceLink, onDone }:
   const shared = {
     election,
     when: { on: whole.openedOn, at: whole.county },
-    sending: { act: say(step.words), busy, problem, send: (answers: Record<string, unknown>) => void send(answers) },
+    sending: { act: localize(step.words), busy, problem, send: (answers: Record<string, unknown>) => void send(answers) },
   }
   const { round, sitting } = election.course
   if (step.form === 'slate') return <Nominating {...shared} />
@@ -75,7 +75,7 @@ export function ElectionStep({ organisationId, whole, step, PlaceLink, onDone }:
 
 interface FormProps {
   election: Election
-  when: When
+  when: RuleContext
   sending: Sending
 }
 

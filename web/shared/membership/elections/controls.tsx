@@ -1,8 +1,8 @@
 /** The few controls of an election's forms, the same under a thumb and on a keyboard. */
 import { type KeyboardEvent, type ReactNode, useState } from 'react'
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 import type { Problem } from '../../client.ts'
-import { useSay, useT } from '../../i18n.ts'
+import { useLocalize, useT } from '../../i18n.ts'
 
 /** Enter goes on to the next number that is still empty. */
 function moveOn(event: KeyboardEvent<HTMLInputElement>): void {
@@ -136,15 +136,15 @@ export function One({
 }
 
 /** The arithmetic, as it follows what is typed. */
-export function Sums({ sums, isBad = false }: { sums: readonly (Sentence | undefined)[]; isBad?: boolean }) {
-  const say = useSay()
+export function Sums({ sums, isBad = false }: { sums: readonly (LocalizedText | undefined)[]; isBad?: boolean }) {
+  const localize = useLocalize()
   return (
     <div className={sums.some(Boolean) ? 'inset' : 'unseen'} aria-live="polite">
       {sums.map(
         (sum, n) =>
           sum && (
             <p key={sum.zh} className={isBad && n === sums.length - 1 ? 'bad' : undefined}>
-              {say(sum)}
+              {localize(sum)}
             </p>
           ),
       )}

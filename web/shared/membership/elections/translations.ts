@@ -2,18 +2,18 @@
 import { electedOffices, type getElection } from '#contract/membership/elections'
 import type { ReturnsOf } from '#contract/operation'
 import type { Round } from '#rules'
-import { addWords, word } from '../../i18n.ts'
+import { addTranslations, translate } from '../../i18n.ts'
 import en from './i18n/elections.en.json'
 import zh from './i18n/elections.zh.json'
 import './elections.css'
 
-addWords({ elections: zh }, { elections: en })
+addTranslations({ elections: zh }, { elections: en })
 
 export type Election = ReturnsOf<typeof getElection>
 
 export const called = ({ names }: Pick<Election, 'names'>, ids: readonly string[]): string =>
-  ids.map((id) => names[id]).join(word('shared.confirmers.and'))
+  ids.map((id) => names[id]).join(translate('shared.confirmers.and'))
 
 /** 选委员3人, and why once more. */
 export const roundInWords = ({ office, seats, why }: Round): string =>
-  word(`elections.round.${why}`, { office: word(electedOffices.words[office]), seats })
+  translate(`elections.round.${why}`, { office: translate(electedOffices.words[office]), seats })

@@ -1,6 +1,6 @@
 /** Words of 组织关系转接 come with its pages, not with the first visit. */
-import { addWords } from '../../i18n.ts'
+import { addTranslations } from '../../i18n.ts'
 import en from './i18n/transfers.en.json'
 import zh from './i18n/transfers.zh.json'
 
-addWords({ transfers: zh }, { transfers: en })
+addTranslations({ transfers: zh }, { transfers: en })

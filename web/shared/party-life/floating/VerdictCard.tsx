@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react'
 import { ageInWords, type Outcome, type Verdict } from '#pass'
 import { showDay } from '../../dates.ts'
-import { useLanguage, useSay, useT } from '../../i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../i18n.ts'
 import './verdict.css'
 
 /** `good` let in · `look` let in, and look at something · `again` show it again · `stop` not good. Each has a shape of its own. */
@@ -66,7 +66,7 @@ interface VerdictCardProps {
 
 export function VerdictCard({ verdict, children }: VerdictCardProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const { outcome, title, sentence, next, pass, listAge } = verdict
   const facts: [string, string][] =
@@ -79,10 +79,17 @@ export function VerdictCard({ verdict, children }: VerdictCardProps) {
           [t('shared.pass.until'), showDay(new Date(pass.expiresAt.getTime() - 1).toISOString(), language)],
         ]
   return (
-    <Judged tone={tones[outcome]} outcome={outcome} title={say(title)} sentence={say(sentence)} next={say(next)} facts={facts}>
+    <Judged
+      tone={tones[outcome]}
+      outcome={outcome}
+      title={localize(title)}
+      sentence={localize(sentence)}
+      next={localize(next)}
+      facts={facts}
+    >
       {listAge !== null && (
         <p className="verdict-card-age">
-          {listAge < justNow ? t('shared.pass.listNow') : t('shared.pass.listAge', { age: say(ageInWords(listAge)) })}
+          {listAge < justNow ? t('shared.pass.listNow') : t('shared.pass.listAge', { age: localize(ageInWords(listAge)) })}
         </p>
       )}
       {children !== undefined && <footer>{children}</footer>}

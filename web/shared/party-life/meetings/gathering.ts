@@ -4,7 +4,7 @@ import type { z } from 'zod'
 import { type Gathering as Shape, getGathering } from '#contract/party-life/meetings'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { type AnyInput, call, type Input } from '../../client.ts'
-import { useOperation, useWork } from '../../query.ts'
+import { useOperation, useAsyncAction } from '../../query.ts'
 
 export type Gathering = z.output<typeof Shape>
 
@@ -33,7 +33,7 @@ export function useReadAgain(): (gathering: Pick<Gathering, 'organisationId' | '
 export function useStep({ organisationId, id }: Pick<Gathering, 'organisationId' | 'id'>) {
   const queries = useQueryClient()
   const params = { organisationId, gatheringId: id }
-  const { run, ...rest } = useWork(([operation, input]: [Operation, AnyInput]) =>
+  const { run, ...rest } = useAsyncAction(([operation, input]: [Operation, AnyInput]) =>
     call(operation, { ...input, params: { ...params, ...input.params } } as Input<Operation>),
   )
   return {

@@ -3,7 +3,7 @@ import type { Gathering } from '#contract/party-life/meetings'
 import type { z } from 'zod'
 import { lectureBy, lecturerIn } from '#rules'
 import { newId } from '../../device.ts'
-import { useSay } from '../../i18n.ts'
+import { useLocalize } from '../../i18n.ts'
 
 type Agenda = z.output<typeof Gathering>['agenda']
 
@@ -11,10 +11,10 @@ export const lecturerOn = (agenda: Agenda): string => agenda.map(({ title }) => 
 
 /** The agenda with the name of who lectures on it. */
 export function useLecturer(): (agenda: Agenda, name: string) => Agenda {
-  const say = useSay()
+  const localize = useLocalize()
   return (agenda, name) => {
     const item = agenda.find(({ title }) => lecturerIn(title) !== undefined) ?? { id: newId(), title: '', note: '' }
-    const named = { ...item, title: say(lectureBy(name)) }
+    const named = { ...item, title: localize(lectureBy(name)) }
     return agenda.includes(item) ? agenda.map((each) => (each === item ? named : each)) : [...agenda, named]
   }
 }

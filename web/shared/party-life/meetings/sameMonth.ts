@@ -22,9 +22,9 @@ export function useSameMonth(organisationId: string, day: string, kinds: readonl
   const [year = 0, month = 0] = day.split('-').map(Number)
   const until = year > 0 && month > 0 ? new Date(Date.UTC(year, month, 0)).toISOString().slice(0, 10) : ''
   const query = { reach: 'own' as const, from: `${until.slice(0, 7)}-01`, until, limit: 50 }
-  const asked = useOperation(listGatherings, { params: { organisationId }, query }, { enabled: until !== '' })
+  const request = useOperation(listGatherings, { params: { organisationId }, query }, { enabled: until !== '' })
   const named = (of: readonly Kind[]) => of.map((kind) => t(segmentKinds.words[kind])).join(t('shared.confirmers.and'))
-  return (asked.data?.items ?? [])
+  return (request.data?.items ?? [])
     .filter((row) => row.organisationId === organisationId && row.state !== 'CANCELLED')
     .map((row) => {
       const there = { day: row.heldOn ?? dayOf(new Date(row.plannedStart)), state: row.state, kinds: row.segments.map(({ kind }) => kind) }

@@ -3,7 +3,7 @@ import { ballots, resolutionKinds, resolutionKindsAt } from '#contract/party-lif
 import { decidersAt, headsOf, judgeVote, motionIn, papersSentence, votesAmiss } from '#rules'
 import { newId } from '../../device.ts'
 import type { Gathering } from './gathering.ts'
-import { useSay, useT } from '../../i18n.ts'
+import { useLocalize, useT } from '../../i18n.ts'
 import { among, type Questions } from '../../questions.ts'
 
 type Resolution = Gathering['resolutions'][number]
@@ -36,7 +36,7 @@ export const newVote = ({ roster, aboveBranches }: Gathering, itemId: string, ti
 /** What is asked about one vote, and while its numbers are typed whether it adds up and whether it passes, with the sum a person can do again. */
 export function useVote(gathering: Gathering, vote: Vote) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const heads = headsOf(gathering.roster)
   const deciders = decidersAt(gathering)
   const amiss = votesAmiss(vote, heads)
@@ -78,10 +78,10 @@ export function useVote(gathering: Gathering, vote: Vote) {
       writtenOpinions: vote.kind === 'ADMISSION' && { type: 'count', label: t('shared.vote.writtenOpinions') },
     } satisfies Questions<Vote>,
     /** What does not add up, in a sentence. */
-    amiss: amiss && say(amiss.sentence),
+    amiss: amiss && localize(amiss.sentence),
     passed,
     ruleId,
     word: t(passed ? 'shared.vote.passed' : 'shared.vote.notPassed'),
-    sum: [say(sentence), vote.papers && say(papersSentence(vote.papers, deciders).sentence)].filter(Boolean).join(' '),
+    sum: [localize(sentence), vote.papers && localize(papersSentence(vote.papers, deciders).sentence)].filter(Boolean).join(' '),
   }
 }

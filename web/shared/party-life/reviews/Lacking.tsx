@@ -1,13 +1,13 @@
 import type { ReturnsOf } from '#contract/operation'
 import type { getReview } from '#contract/party-life/reviews'
-import { useSay } from '../../i18n.ts'
+import { useLocalize } from '../../i18n.ts'
 
 /** What nobody can make up for once a review has gone on. */
 export function Lacking({ review }: { review: Pick<ReturnsOf<typeof getReview>, 'lacking'> }) {
-  const say = useSay()
+  const localize = useLocalize()
   return review.lacking.map((sentence) => (
     <p key={sentence.zh} className="note">
-      {say(sentence)}
+      {localize(sentence)}
     </p>
   ))
 }

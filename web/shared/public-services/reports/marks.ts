@@ -1,6 +1,6 @@
 import type { Spot } from '#procedures'
 import { categoryOf } from '#procedures/reports'
-import { word } from '../../i18n.ts'
+import { translate } from '../../i18n.ts'
 
 interface Listed {
   id: string
@@ -10,7 +10,7 @@ interface Listed {
   late?: boolean
 }
 
-export const nameOf = (category: string): string => word(categoryOf(category).words)
+export const nameOf = (category: string): string => translate(categoryOf(category).words)
 
 export const toneOf = ({ isOpen, late = false }: Pick<Listed, 'isOpen' | 'late'>): 'late' | 'wait' | 'ok' =>
   late ? 'late' : isOpen ? 'wait' : 'ok'

@@ -1,7 +1,7 @@
 /** Words and styles of 随手拍 come with its pages, not with the first visit. */
-import { addWords } from '../../i18n.ts'
+import { addTranslations } from '../../i18n.ts'
 import en from './i18n/reports.en.json'
 import zh from './i18n/reports.zh.json'
 import './reports.css'
 
-addWords({ reports: zh }, { reports: en })
+addTranslations({ reports: zh }, { reports: en })

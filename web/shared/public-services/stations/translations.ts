@@ -1,6 +1,6 @@
 /** Words of a station's page, queue, notice screen and kiosk come with those pages, not with the first visit. */
-import { addWords } from '../../i18n.ts'
+import { addTranslations } from '../../i18n.ts'
 import en from './i18n/stations.en.json'
 import zh from './i18n/stations.zh.json'
 
-addWords({ stations: zh }, { stations: en })
+addTranslations({ stations: zh }, { stations: en })

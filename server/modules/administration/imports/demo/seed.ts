@@ -1,6 +1,6 @@
 /** The demo: 金平县委组织部 has imported the meeting rooms of its county town, through the same steps as a user. */
 import { demoId, findNode } from '#modules/directory/organisations'
-import { type Context, inNameOf, type Services, sql, type Within } from '#platform'
+import { type Context, onBehalfOf, type Services, sql, type RunInTransaction } from '#platform'
 import { commit, dismiss } from '../actions.ts'
 import { runImport } from '../jobs.ts'
 import { putMapping } from '../mapping.ts'
@@ -22,11 +22,11 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
     select a.id, a.name, p.id as post_id from platform.post p join platform.account a on a.id = p.account_id
     where p.node_id = ${node.id} and p.role = 'ORG_DEPARTMENT' order by p.id limit 1`)
   const posts = await services.identity.posts(ctx, account.id)
-  const caller = inNameOf(
+  const caller = onBehalfOf(
     { ...account, posts },
     posts.find((post) => post.id === postId),
   )
-  const within: Within = (work) => ctx.as(caller, work)
+  const within: RunInTransaction = (work) => ctx.as(caller, work)
   const id = demoId('import', 'rooms')
 
   await upload(within, services, { id, node, kind: 'registers', variant: 'rooms', fileName: '党群活动场所统计表.csv' }, Buffer.from(file))

@@ -17,7 +17,7 @@ import {
 } from '#contract/directory/directory'
 import { decidePostBatch } from '#contract/portal/postBatches'
 import { listItems } from '#contract/public-services/services'
-import type { OpenTestHouse, Person } from '#test-app'
+import type { TestApp, Person } from '#test-app'
 import { sql } from '#platform'
 import { itemsOn } from '#procedures/definitions'
 import { summaryOf } from '#procedures/services'
@@ -25,18 +25,18 @@ import { county, type CountyApp, openCountyApp } from '../../../../test/county.t
 import { importFile, type ImportInput, previewFile, undoFile } from '../../../../test/importFile.ts'
 import { deskAt } from '../../../../test/offices.ts'
 
-let app: OpenTestHouse, township: CountyApp['township'], village: CountyApp['village']
+let testApp: TestApp, township: CountyApp['township'], village: CountyApp['village']
 let admin: Person
 let params: { organisationId: string }
 
 beforeAll(async () => {
-  ;({ app, township, village } = await openCountyApp())
-  admin = await app.signIn('ORG_DEPARTMENT', '县委')
-  params = { organisationId: app.node('县委').id }
+  ;({ app: testApp, township, village } = await openCountyApp())
+  admin = await testApp.signIn('ORG_DEPARTMENT', '县委')
+  params = { organisationId: testApp.node('县委').id }
 })
-afterAll(() => app.close())
+afterAll(() => testApp.close())
 
-const input = (kind: ImportInput['kind'], file: ImportInput['file']) => ({ kind, into: app.node('县委'), file })
+const input = (kind: ImportInput['kind'], file: ImportInput['file']) => ({ kind, into: testApp.node('县委'), file })
 const search = async (q: string) => (await admin.call(listDirectory, { params, query: { q } })).items
 const answering = async (matter: 'TRANSPORT' | 'WATER') =>
   (await admin.call(listAnswering, { query: { area: county, matter } })).items.map(({ name }) => name)
@@ -56,7 +56,7 @@ describe('agencies', () => {
       const refusal = await admin.refusal(putAgency, { params: { ...params, agencyId: randomUUID() }, body: { ...body, [field]: value } })
       expect(refusal.fields[0]?.path).toBe(`body.${field}`)
     }
-    expect((await app.stranger.call(getServedArea)).catalogueKeeperId).toBe(agencyId(county, 'ANY'))
+    expect((await testApp.stranger.call(getServedArea)).catalogueKeeperId).toBe(agencyId(county, 'ANY'))
   })
 
   test('a list renames the agencies that exist, adds the others, changes nothing the second time, and is undone', async () => {
@@ -70,20 +70,23 @@ describe('agencies', () => {
       ['浏阳市民政局', '', '', ''],
     ]
     const { agencies: before } = await admin.call(getServiceReadiness, { params })
-    const preview = await previewFile(app, admin, input('agencies', rows))
+    const preview = await previewFile(testApp, admin, input('agencies', rows))
     expect(preview.rows[0]?.problems[0]?.message.zh).toBe('“长沙县政务服务管理局”将更名为“长沙县行政审批服务局”。')
     expect(await search('行政审批')).toEqual([])
 
-    const done = await importFile(app, admin, input('agencies', rows))
+    const done = await importFile(testApp, admin, input('agencies', rows))
     expect(done.outcomes).toEqual(['changed', 'unchanged', 'changed', 'changed', 'added', 'failed'])
     expect(await search('行政审批')).toMatchObject([{ id: agencyId(county, 'ANY'), phone: '0731-84012345' }])
     expect(await search('党群服务中心')).toMatchObject([{ id: agencyId(village.code) }])
     expect(await answering('TRANSPORT')).toEqual(['长沙县公安局交警大队'])
     const registered = sql`select name from registers.entry where latest and name ~ '行政审批|交警大队' order by path`
-    expect(await app.inside((ctx) => ctx.query(registered))).toEqual([{ name: '长沙县行政审批服务局' }, { name: '长沙县公安局交警大队' }])
-    expect((await importFile(app, admin, input('agencies', rows.slice(0, -1)))).outcomes).toEqual(Array(5).fill('unchanged'))
+    expect(await testApp.inside((ctx) => ctx.query(registered))).toEqual([
+      { name: '长沙县行政审批服务局' },
+      { name: '长沙县公安局交警大队' },
+    ])
+    expect((await importFile(testApp, admin, input('agencies', rows.slice(0, -1)))).outcomes).toEqual(Array(5).fill('unchanged'))
 
-    await undoFile(app, admin, done.id)
+    await undoFile(testApp, admin, done.id)
     expect(await search('长沙县政务服务管理局')).toMatchObject([{ phone: '' }])
     expect(await answering('TRANSPORT')).toEqual(['长沙县交通运输局'])
     expect((await admin.call(getServiceReadiness, { params })).agencies).toBe(before)
@@ -97,23 +100,23 @@ test('a staff list gives posts once a second person approves, and is undone', as
     ['长沙县人力资源和社会保障局', '陈小梅', '19800007102', '办公室主任'],
     ['长沙县气象局', '赵无处', '19800007103', ''],
   ]
-  const done = await importFile(app, admin, input('staff', rows))
+  const done = await importFile(testApp, admin, input('staff', rows))
   expect(done.outcomes).toEqual(['added', 'added', 'failed'])
   expect((await search('人力资源'))[0]?.staff).toEqual([])
-  const second = await app.signIn('SECURITY_ADMIN', '县委')
+  const second = await testApp.signIn('SECURITY_ADMIN', '县委')
   await second.call(decidePostBatch, { params: { postBatchId: done.id }, body: { approved: true } })
   expect((await search('人力资源'))[0]?.staff).toEqual([
     { name: '刘建国', isHead: true },
     { name: '陈小梅', isHead: false },
   ])
-  expect((await importFile(app, admin, input('staff', rows.slice(0, -1)))).outcomes).toEqual(['unchanged', 'unchanged'])
-  await undoFile(app, admin, done.id)
+  expect((await importFile(testApp, admin, input('staff', rows.slice(0, -1)))).outcomes).toEqual(['unchanged', 'unchanged'])
+  await undoFile(testApp, admin, done.id)
   expect((await search('人力资源'))[0]?.staff).toEqual([])
 })
 
 describe('items', () => {
-  const find = async (q: string) => (await app.stranger.call(listItems, { query: { q } })).items.find(({ name }) => name.zh === q)
-  const summary = async (code: string) => (await app.stranger.call(getItemRecord, { params: { code } })).summary
+  const find = async (q: string) => (await testApp.stranger.call(listItems, { query: { q } })).items.find(({ name }) => name.zh === q)
+  const summary = async (code: string) => (await testApp.stranger.call(getItemRecord, { params: { code } })).summary
 
   test('saving a shipped item as it is changes nothing; confirming is recorded', async () => {
     const unaffected = itemsOn('2026-01-01').filter(({ example, basis }) => example !== true && !/云南|待确认/.test(basis.join()))
@@ -142,7 +145,7 @@ describe('items', () => {
       [homestead.name, '430121-78', '', '', '', '3个工作日', '', '', ''],
       ['读不懂的事项', '', '', '', '', '尽快', '', '', ''],
     ]
-    const done = await importFile(app, admin, input('items', rows))
+    const done = await importFile(testApp, admin, input('items', rows))
     expect(done.outcomes).toEqual(['added', 'added', 'changed', 'failed'])
     expect(done.rows[0]?.display).toMatchObject({
       level: '村级',
@@ -160,14 +163,14 @@ describe('items', () => {
       basis: ['长沙市养犬管理条例 第九条'],
     })
     expect(await summary('service.homestead')).toEqual({ ...homestead, basicCode: '430121-78', promised: { n: 3, unit: 'workingDays' } })
-    expect((await importFile(app, admin, input('items', rows.slice(0, -1)))).outcomes).toEqual(Array(3).fill('unchanged'))
+    expect((await importFile(testApp, admin, input('items', rows.slice(0, -1)))).outcomes).toEqual(Array(3).fill('unchanged'))
 
-    const station = await deskAt(app, '盘代办', village.code)
+    const station = await deskAt(testApp, '盘代办', village.code)
     const applicant = { name: '李老根', identityNumber: '530000190001010010', phone: '' }
     const caseId = await station.open((await find('农机具借用登记'))?.code ?? '', { applicant }, village.code)
     await station.take(caseId, 'issue')
 
-    await undoFile(app, admin, done.id)
+    await undoFile(testApp, admin, done.id)
     expect(await find('农机具借用登记')).toBeUndefined()
     expect(await summary('service.homestead')).toEqual(homestead)
     expect((await station.person.call(getCase, { params: { organisationId: station.organisationId, caseId } })).end).toBe('done')
@@ -175,7 +178,7 @@ describe('items', () => {
 
   test('rates, numbered papers and several articles are kept, a statutory limit is not extended, and two lists are undone in turn', async () => {
     const load = (...row: string[]) =>
-      importFile(app, admin, input('items', [['事项名称', '承诺时限', '申请材料', '收费标准', '设定依据'], row]))
+      importFile(testApp, admin, input('items', [['事项名称', '承诺时限', '申请材料', '收费标准', '设定依据'], row]))
     const first = await load(
       '蚕种登记',
       '十个工作日',
@@ -190,7 +193,8 @@ describe('items', () => {
       basis: ['农业法 第十条、第十一条'],
     })
     expect((await load('蚕种登记', '90个工作日')).outcomes).toEqual(['failed'])
-    for (const { id } of [await load('蚕种登记', '3个工作日'), first]) expect((await undoFile(app, admin, id)).outcomes).toEqual(['undone'])
+    for (const { id } of [await load('蚕种登记', '3个工作日'), first])
+      expect((await undoFile(testApp, admin, id)).outcomes).toEqual(['undone'])
   })
 
   test('the form refuses an unlawful or stale change, and withdraws an item at once', async () => {
@@ -218,13 +222,13 @@ test('a village that the division lacks is warned of, added with its station, an
     ['名称', '上级'],
     ['幸福里社区党支部', '县委'],
   ])
-  expect((await previewFile(app, admin, list)).rows[0]?.problems).toMatchObject([{ severity: 'warning', field: 'area' }])
+  expect((await previewFile(testApp, admin, list)).rows[0]?.problems).toMatchObject([{ severity: 'warning', field: 'area' }])
   const body = { areaCode: `${township.code.slice(0, 9)}099`, name: '幸福里社区居委会', isNew: true }
   for (const areaCode of [village.code, county, '430121999001', '430181001099'])
     expect((await admin.refusal(putArea, { params, body: { ...body, areaCode } })).fields[0]?.path).toBe('body.areaCode')
   await admin.call(putArea, { params, body })
   await admin.call(putArea, { params, body })
-  expect((await previewFile(app, admin, list)).rows).toMatchObject([
+  expect((await previewFile(testApp, admin, list)).rows).toMatchObject([
     { problems: [], display: { area: `长沙县/${township.name}/幸福里社区` } },
   ])
   await admin.call(putArea, { params, body: { ...body, name: '安康里社区', isNew: false } })
@@ -247,9 +251,9 @@ test('after their posts were approved, staff, roster and organisations are undon
       ['长沙县民政局', '测零', '19800007109'],
     ]),
   ])
-    done.unshift(await importFile(app, admin, file))
-  const second = await app.signIn('SECURITY_ADMIN', '县委')
+    done.unshift(await importFile(testApp, admin, file))
+  const second = await testApp.signIn('SECURITY_ADMIN', '县委')
   for (const { id } of done.slice(0, 2)) await second.call(decidePostBatch, { params: { postBatchId: id }, body: { approved: true } })
-  await app.catchUp()
-  for (const { id, kind } of done) expect((await undoFile(app, admin, id)).outcomes, kind).toEqual(['undone'])
+  await testApp.catchUp()
+  for (const { id, kind } of done) expect((await undoFile(testApp, admin, id)).outcomes, kind).toEqual(['undone'])
 })

@@ -1,7 +1,7 @@
 /** Reads the catalogue's detailed workbook, which has a sheet for the items and one for each of their lists. */
 import type { readAmendmentFile } from '#contract/public-services/catalogue'
 import type { ReturnsOf } from '#contract/operation'
-import { wrong } from '#platform'
+import { validationError } from '#platform'
 import { parts, rowsIn } from '#procedures/services'
 import { unpack } from '../pack.ts'
 import type { ReadInput, ReadOutput, SourcePart } from '../readFile.worker.ts'
@@ -9,10 +9,10 @@ import { runInWorker } from '../worker.ts'
 
 /** @throws DomainError INVALID for a file that cannot be read */
 export async function readItemWorkbook(bytes: unknown): Promise<ReturnsOf<typeof readAmendmentFile>> {
-  if (!Buffer.isBuffer(bytes)) throw wrong('INVALID', 'body.file', '请选择要导入的文件。', 'Choose a file.')
+  if (!Buffer.isBuffer(bytes)) throw validationError('INVALID', 'body.file', '请选择要导入的文件。', 'Choose a file.')
   const input: ReadInput = { bytes, fileName: 'catalogue.xlsx', guide: { name: '', firstCell: '' } }
   const read = await runInWorker<ReadOutput>(new URL('../readFile.worker.ts', import.meta.url), input)
-  if ('refusal' in read) throw wrong('INVALID', 'body.file', read.refusal.zh, read.refusal.en)
+  if ('refusal' in read) throw validationError('INVALID', 'body.file', read.refusal.zh, read.refusal.en)
   const sheets = Map.groupBy(
     read.parts.map((part) => unpack(part) as SourcePart),
     ({ name }) => name,

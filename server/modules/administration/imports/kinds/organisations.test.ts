@@ -4,26 +4,26 @@ import { putAreas } from '#modules/directory/areas'
 import { listDuties } from '#contract/party-life/duties'
 import { getOrganisation, putGoLiveDay, searchOrganisations } from '#contract/directory/organisations'
 import { listHappenings } from '#contract/portal/overview'
-import { type OpenTestHouse, openTestHouse, type Person } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
 import { findNode } from '#modules/directory/organisations'
 import { sql } from '#platform'
 import { dayOf } from '#rules'
 import { importFile, type ImportWithRows, previewFile, undoFile } from '../../../../test/importFile.ts'
 
-let app: OpenTestHouse
+let testApp: TestApp
 let department: Person
 
 beforeAll(async () => {
-  app = await openTestHouse([{ name: '金平县委', kind: 'LOCAL_COMMITTEE', above: null, county: '532530' }])
-  await app.inside((ctx) => putAreas(ctx, ['532530']))
-  department = await app.signIn('ORG_DEPARTMENT', '金平县委')
+  testApp = await createTestApp([{ name: '金平县委', kind: 'LOCAL_COMMITTEE', above: null, county: '532530' }])
+  await testApp.inside((ctx) => putAreas(ctx, ['532530']))
+  department = await testApp.signIn('ORG_DEPARTMENT', '金平县委')
   await department.call(putGoLiveDay, { params: { organisationId: top().id }, body: { day: dayOf(new Date()) } })
 })
-afterAll(() => app.close())
+afterAll(() => testApp.close())
 
-const top = () => app.node('金平县委')
+const top = () => testApp.node('金平县委')
 const input = (file: string[][]) => ({ kind: 'organisations' as const, into: top(), file })
-const load = (file: string[][]) => importFile(app, department, input(file))
+const load = (file: string[][]) => importFile(testApp, department, input(file))
 const read = (organisationId: string) => department.call(getOrganisation, { params: { organisationId }, query: {} })
 const errors = ({ rows }: ImportWithRows) => rows.map(({ problems }) => problems.find(({ severity }) => severity === 'error')?.message.zh)
 
@@ -34,7 +34,7 @@ async function find(shortName: string) {
 
 /** Everything that is stored or computed about organisations other than the top. */
 const traces = () =>
-  app.inside((ctx) =>
+  testApp.inside((ctx) =>
     ctx.query(sql`
       select 'organisation' as what from organisations.organisation where id <> ${top().id}
       union all select 'duty' from duties.duty union all select 'outlook' from duties.outlook
@@ -55,7 +55,7 @@ const list = [
 let first: ImportWithRows
 
 test('the preview shows inferred kinds, sectors and areas, and stores nothing', async () => {
-  const preview = await previewFile(app, department, input(list))
+  const preview = await previewFile(testApp, department, input(list))
   expect(errors(preview)).toEqual(Array.from({ length: 7 }))
   expect(preview.rows[1]?.display).toMatchObject({
     shortName: '南科村党支部',
@@ -87,7 +87,7 @@ test('rows in any order become a tree with their own areas, past dates and terms
 })
 
 test('imported organisations have missed nothing, an expired term is due, and no founding is announced', async () => {
-  await app.catchUp()
+  await testApp.catchUp()
   const params = { organisationId: (await find('南科村党支部')).id }
   const { items } = await department.call(listDuties, { params, query: { limit: 200 } })
   expect(items.filter(({ state, periodEnd }) => state === 'MISSED' || periodEnd < dayOf(new Date()))).toEqual([])
@@ -110,7 +110,7 @@ test('a changed area or particular is updated, and undo restores it', async () =
   const after = await read(before.id)
   expect(after.areaCode).not.toBe(before.areaCode)
   expect(after.particulars).toEqual({ ...before.particulars, postalAddress: '口岸路1号' })
-  expect((await undoFile(app, department, changed.id)).outcomes).toEqual(['undone'])
+  expect((await undoFile(testApp, department, changed.id)).outcomes).toEqual(['undone'])
   expect(await read(before.id)).toMatchObject({ areaCode: before.areaCode, particulars: before.particulars })
 })
 
@@ -139,14 +139,14 @@ test.each([
   ['an area outside the county', [['某局党支部', '', '530102']], '没有找到“530102”'],
   ['a founding date in the future', [['某局党支部', '', '', '2150-01-01']], '晚于'],
 ])('a row with %s fails with the reason', async (_, rows, reason) => {
-  const preview = await previewFile(app, department, input([['名称', '上级党组织', '行政区划', '成立日期'], ...rows]))
+  const preview = await previewFile(testApp, department, input([['名称', '上级党组织', '行政区划', '成立日期'], ...rows]))
   expect(errors(preview).at(-1)).toContain(reason)
 })
 
 test('undo leaves no trace, and the same file can be imported again', async () => {
-  await app.catchUp()
-  expect((await undoFile(app, department, first.id)).outcomes).toEqual(Array.from({ length: 7 }, () => 'undone'))
-  await app.catchUp()
+  await testApp.catchUp()
+  expect((await undoFile(testApp, department, first.id)).outcomes).toEqual(Array.from({ length: 7 }, () => 'undone'))
+  await testApp.catchUp()
   expect(await traces()).toEqual([])
   expect(await read(top().id)).toMatchObject({ children: 0, below: 0, establishedOn: '2010-07-01' })
   first = await load(list)
@@ -155,8 +155,8 @@ test('undo leaves no trace, and the same file can be imported again', async () =
 
 test('undo keeps an organisation that has members, and its superiors', async () => {
   const { id } = await find('南科村党支部')
-  await app.addMembers((await app.inside((ctx) => findNode(ctx, id))) ?? '', 1)
-  const { outcomes } = await undoFile(app, department, first.id)
+  await testApp.addMembers((await testApp.inside((ctx) => findNode(ctx, id))) ?? '', 1)
+  const { outcomes } = await undoFile(testApp, department, first.id)
   expect(outcomes).toEqual(['undone', 'kept', 'undone', 'undone', 'kept', 'undone', 'undone'])
   expect(await read(top().id)).toMatchObject({ children: 1, below: 2 })
 })
@@ -170,9 +170,9 @@ test('organisations whose roster was undone can be undone too', async () => {
     ['姓名', '身份证号', '性别', '民族', '出生日期', '入党日期', '转正日期', '学历', '所在党支部'],
     ['李阿普', '532530198001010014', '男', '汉族', '1980-01-01', '2005-07-01', '2006-07-01', '大专', '某校党支部'],
   ]
-  const roster = await importFile(app, department, { kind: 'roster', into: top(), file })
+  const roster = await importFile(testApp, department, { kind: 'roster', into: top(), file })
   expect(errors(roster)).toEqual([undefined])
-  await app.catchUp()
-  await undoFile(app, department, roster.id)
-  expect((await undoFile(app, department, organisations.id)).outcomes).toEqual(['undone'])
+  await testApp.catchUp()
+  await undoFile(testApp, department, roster.id)
+  expect((await undoFile(testApp, department, organisations.id)).outcomes).toEqual(['undone'])
 })

@@ -1,20 +1,20 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { listPastSheets } from '#contract/public-services/pastCases'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { importFile, undoFile } from '../../../../test/importFile.ts'
 import { deskAt, fillOffices } from '../../../../test/offices.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
 
-let app: OpenTestHouse
+let testApp: TestApp
 beforeAll(async () => {
-  app = await openTestHouse()
-  await fillOffices(app)
+  testApp = await createTestApp()
+  await fillOffices(testApp)
 })
-afterAll(() => app.close())
+afterAll(() => testApp.close())
 
 test('past cases come from every sheet under other headings, are imported once, and can be undone', async () => {
-  const { person, organisationId } = await deskAt(app, '马局长', '532530000000', 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
+  const { person, organisationId } = await deskAt(testApp, '马局长', '532530000000', 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
   const headings = ['办件编号', '事项名称', '申请人姓名', '身份证号码', '受理日期', '办结时间', '办理结果', '所在村或乡镇']
   const row = (former: string, closedOn: string, item = '高龄津贴') => [
     former,
@@ -31,7 +31,7 @@ test('past cases come from every sheet under other headings, are imported once, 
     上半年: [headings, row('A1', '2019/3/8'), row('A2', '2018-03-08')],
     下半年: [headings, row('A3', '2019.9.1'), row('A4', '2019.9.1', '发大财')],
   }
-  const load = () => importFile(app, person, { kind: 'past-cases', into: { id: organisationId }, file })
+  const load = () => importFile(testApp, person, { kind: 'past-cases', into: { id: organisationId }, file })
   const listSheets = async () => (await person.call(listPastSheets, { params: { organisationId } })).items
 
   const first = await load()
@@ -40,6 +40,6 @@ test('past cases come from every sheet under other headings, are imported once, 
   expect(first.rows.flatMap(({ problems }) => problems.map(({ field }) => field))).toEqual(['closedOn', 'item'])
   expect((await load()).outcomes).toEqual(['unchanged', 'failed', 'unchanged', 'failed'])
   expect(await listSheets()).toMatchObject([{ cases: 2 }])
-  expect((await undoFile(app, person, first.id)).outcomes).toEqual(['undone', 'failed', 'undone', 'failed'])
+  expect((await undoFile(testApp, person, first.id)).outcomes).toEqual(['undone', 'failed', 'undone', 'failed'])
   expect(await listSheets()).toEqual([])
 })

@@ -1,20 +1,20 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { listEntries, putEntry } from '#contract/directory/registers'
-import { type OpenTestHouse, openTestHouse } from '#test-app'
+import { type TestApp, createTestApp } from '#test-app'
 import { importFile, type ImportInput, undoFile } from '../../../../test/importFile.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
 
-let app: OpenTestHouse
+let testApp: TestApp
 beforeAll(async () => {
-  app = await openTestHouse()
+  testApp = await createTestApp()
 })
-afterAll(() => app.close())
+afterAll(() => testApp.close())
 
 test('entries come from every sheet, a second import changes nothing, and undo keeps what was edited since', async () => {
-  const person = await app.signIn('ORG_DEPARTMENT', '甲县委')
-  const into = app.node('甲县委')
-  const load = (file: ImportInput['file']) => importFile(app, person, { kind: 'registers', variant: 'equipment', into, file })
+  const person = await testApp.signIn('ORG_DEPARTMENT', '甲县委')
+  const into = testApp.node('甲县委')
+  const load = (file: ImportInput['file']) => importFile(testApp, person, { kind: 'registers', variant: 'equipment', into, file })
   const list = async () => (await person.call(listEntries, { params: { organisationId: into.id, register: 'equipment' }, query: {} })).items
   const file = {
     封面: [['填表说明']],
@@ -35,22 +35,22 @@ test('entries come from every sheet, a second import changes nothing, and undo k
   expect(speaker).toMatchObject({ organisationName: '甲村党支部', answers: { kind: 'SPEAKER', boughtOn: '2020-03-12' } })
   expect((await load(file)).outcomes).toEqual(['unchanged', 'failed', 'unchanged'])
 
-  const params = { organisationId: app.node('甲村党支部').id, register: 'equipment', entryId: speaker?.id ?? '' }
+  const params = { organisationId: testApp.node('甲村党支部').id, register: 'equipment', entryId: speaker?.id ?? '' }
   await person.call(putEntry, { params, body: { answers: { ...speaker?.answers, works: 'NO' }, version: 0 } })
   const stale = await load([
     ['名称', '类别', '状况', '所属单位', '版本（不要改）'],
     ['广播', '应急广播', '待修', '甲村党支部', 0],
   ])
   expect(stale.rows).toMatchObject([{ outcome: 'failed', problems: [{ field: '_version' }] }])
-  expect((await undoFile(app, person, first.id)).outcomes).toEqual(['kept', 'failed', 'undone'])
+  expect((await undoFile(testApp, person, first.id)).outcomes).toEqual(['kept', 'failed', 'undone'])
   expect((await list()).map(({ answers }) => answers['name'])).toEqual(['广播'])
 })
 
 test('a second list warns that it overwrites, keeps what it leaves empty, and both are undone in turn', async () => {
-  const person = await app.signIn('ORG_DEPARTMENT', '甲县委')
-  const into = app.node('甲县委')
+  const person = await testApp.signIn('ORG_DEPARTMENT', '甲县委')
+  const into = testApp.node('甲县委')
   const load = (row: string[]) =>
-    importFile(app, person, { kind: 'registers', variant: 'equipment', into, file: [['名称', '类别', '状况', '启用时间'], row] })
+    importFile(testApp, person, { kind: 'registers', variant: 'equipment', into, file: [['名称', '类别', '状况', '启用时间'], row] })
   const find = async () =>
     (await person.call(listEntries, { params: { organisationId: into.id, register: 'equipment' }, query: {} })).items.find(
       ({ answers }) => answers['name'] === '喇叭',
@@ -59,6 +59,6 @@ test('a second list warns that it overwrites, keeps what it leaves empty, and bo
   const second = await load(['喇叭', '应急广播', '待修', ''])
   expect(second.rows).toMatchObject([{ outcome: 'changed', problems: [{ severity: 'warning' }] }])
   expect((await find())?.answers['boughtOn']).toBe('2020-03-12')
-  for (const { id } of [second, first]) expect((await undoFile(app, person, id)).outcomes).toEqual(['undone'])
+  for (const { id } of [second, first]) expect((await undoFile(testApp, person, id)).outcomes).toEqual(['undone'])
   expect(await find()).toBeUndefined()
 })

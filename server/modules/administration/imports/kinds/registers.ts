@@ -1,9 +1,9 @@
 /** Imports the entries of one register. Its columns are the register's fields, as in its export. */
 import type { RowProblem } from '#contract/administration/imports'
-import { type Context, wrong } from '#platform'
+import { type Context, validationError } from '#platform'
 import {
   answerIn,
-  type Carried,
+  type CompiledCondition,
   cellOf,
   type Field,
   headOf,
@@ -50,7 +50,7 @@ const commonFields: readonly ImportField[] = [
   },
 ]
 
-function toImportField([key, field]: [string, Field<Carried>]): ImportField {
+function toImportField([key, field]: [string, Field<CompiledCondition>]): ImportField {
   const heading = field.short ?? field.words
   const options = field.type === 'yes/no' ? ['是', '否'] : Object.values(field.options ?? {}).map(({ zh }) => zh)
   return {
@@ -73,7 +73,7 @@ function parseDay(key: string, text: string, problems: RowProblem[]): string {
   return date ?? text
 }
 
-function parseAnswer(key: string, field: Field<Carried>, text: string, problems: RowProblem[]): unknown {
+function parseAnswer(key: string, field: Field<CompiledCondition>, text: string, problems: RowProblem[]): unknown {
   if (field.type === 'day') return isBlank(text) ? undefined : parseDay(key, text, problems)
   const answer = field.type === 'yes/no' ? parseYesNo(text) : answerIn(field, text)
   const refuse = (zh: string, en: string) =>
@@ -88,7 +88,7 @@ function parseAnswer(key: string, field: Field<Carried>, text: string, problems:
   return answer
 }
 
-function parse({ fields }: Register<Carried>, { cells }: SourceRow): ParsedRow<RegisterRow> {
+function parse({ fields }: Register<CompiledCondition>, { cells }: SourceRow): ParsedRow<RegisterRow> {
   const problems: RowProblem[] = []
   const display = { ...cells }
   // In an exported row, which has a version, an emptied cell clears the value. Any other list may simply not know it.
@@ -145,7 +145,7 @@ export const registersImport: ImportDefinition<RegisterRow, string> = {
   format(variant) {
     const register = findRegister(variant ?? '')
     if (register === undefined)
-      throw wrong('INVALID', 'query.variant', '请选择台账类型，如 equipment。', 'Choose a register, such as equipment.')
+      throw validationError('INVALID', 'query.variant', '请选择台账类型，如 equipment。', 'Choose a register, such as equipment.')
     const name = nameField(register)
     return {
       fields: [...Object.entries(register.fields).map(toImportField), ...commonFields],

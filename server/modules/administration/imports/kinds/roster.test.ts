@@ -5,7 +5,7 @@ import { getMember, listMembers, putMember } from '#contract/directory/members'
 import { getRosterBook } from '#contract/membership/national'
 import { decidePostBatch, listPostBatches, listPostProposals } from '#contract/portal/postBatches'
 import { getStatistics } from '#contract/membership/statistics'
-import { openTestHouse, type OpenTestHouse, type Person, type Planted } from '#test-app'
+import { createTestApp, type TestApp, type Person, type TestOrganisation } from '#test-app'
 import { seatsOf } from '#modules/directory/organisations'
 import { sql } from '#platform'
 import { checkCharacter, dayOf, maskIdentity } from '#rules'
@@ -14,8 +14,8 @@ import { importFile, type ImportWithRows, previewFile, undoFile } from '../../..
 import { memberBody } from '../../../../test/membership.ts'
 
 const county = '532530'
-const branch = (name: string, above = '金水河镇党委'): Planted => ({ name, kind: 'BRANCH', above, county })
-const tree: Planted[] = [
+const branch = (name: string, above = '金水河镇党委'): TestOrganisation => ({ name, kind: 'BRANCH', above, county })
+const tree: TestOrganisation[] = [
   { name: '金平县委', kind: 'LOCAL_COMMITTEE', above: null, county },
   { name: '金水河镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '金平县委', county },
   { name: '勐拉镇党委', kind: 'GRASSROOTS_COMMITTEE', above: '金平县委', county },
@@ -23,25 +23,25 @@ const tree: Planted[] = [
   branch('勐拉镇新寨村党支部', '勐拉镇党委'),
 ]
 
-let app: OpenTestHouse
+let testApp: TestApp
 let department: Person
 let security: Person
 
 beforeAll(async () => {
-  app = await openTestHouse(tree)
-  department = await app.signIn('ORG_DEPARTMENT', '金平县委', { name: '王组' })
-  security = await app.signIn('SECURITY_ADMIN', '金平县委', { name: '赵安' })
+  testApp = await createTestApp(tree)
+  department = await testApp.signIn('ORG_DEPARTMENT', '金平县委', { name: '王组' })
+  security = await testApp.signIn('SECURITY_ADMIN', '金平县委', { name: '赵安' })
   for (const name of ['隔界村党支部', '金水河镇党委', '普角村党支部'])
-    await app.inside((ctx) =>
+    await testApp.inside((ctx) =>
       ctx.query(sql`
-        insert into organisations.term (organisation_id, seq, start_on, nominal_end_on) values (${app.node(name).id}, 1, '2021-03-01', '2099-01-01')`),
+        insert into organisations.term (organisation_id, seq, start_on, nominal_end_on) values (${testApp.node(name).id}, 1, '2021-03-01', '2099-01-01')`),
     )
   // Duties follow events, and these terms were written without one.
-  await app.inside(async (ctx) => {
-    for (const projection of app.house.projections) if (projection.refills === true) await projection.reset(ctx)
+  await testApp.inside(async (ctx) => {
+    for (const projection of testApp.app.projections) if (projection.refills === true) await projection.reset(ctx)
   })
 })
-afterAll(() => app.close())
+afterAll(() => testApp.close())
 
 type Row = Record<string, string>
 let count = 0
@@ -68,29 +68,30 @@ function roster(rows: readonly Row[], into = '金平县委') {
   const headings = [...new Set(rows.flatMap((row) => Object.keys(row)))]
   return {
     kind: 'roster' as const,
-    into: app.node(into),
+    into: testApp.node(into),
     file: [headings, ...rows.map((row) => headings.map((heading) => row[heading] ?? ''))],
   }
 }
 
-const load = (rows: readonly Row[]) => importFile(app, department, roster(rows))
+const load = (rows: readonly Row[]) => importFile(testApp, department, roster(rows))
 const messagesOf = ({ rows }: ImportWithRows) => rows.map(({ problems }) => problems.map(({ message }) => message.zh).join(' '))
 const matching = (...patterns: RegExp[]) => patterns.map((pattern): unknown => expect.stringMatching(pattern))
-const membersOf = (name: string) => department.call(listMembers, { params: { organisationId: app.node(name).id }, query: { limit: 200 } })
+const membersOf = (name: string) =>
+  department.call(listMembers, { params: { organisationId: testApp.node(name).id }, query: { limit: 200 } })
 const approve = (postBatchId: string) => security.call(decidePostBatch, { params: { postBatchId }, body: { approved: true } })
 const seatsAt = async (name: string) =>
-  (await app.inside((ctx) => seatsOf(ctx, [app.node(name).id]))).map((seat) => `${seat.name} ${seat.role}`)
+  (await testApp.inside((ctx) => seatsOf(ctx, [testApp.node(name).id]))).map((seat) => `${seat.name} ${seat.role}`)
 
 async function recordOf(name: string) {
-  const { items } = await department.call(listMembers, { params: { organisationId: app.node('金平县委').id }, query: { q: name } })
+  const { items } = await department.call(listMembers, { params: { organisationId: testApp.node('金平县委').id }, query: { q: name } })
   const { id = '', organisationId = '' } = items[0] ?? {}
   return department.call(getMember, { params: { organisationId, memberId: id } })
 }
 
 /** The holder of an approved post, signed in and acting in it. */
 async function signInAs(row: Row, role: string): Promise<Person> {
-  const holder = await app.signIn('MEMBER', row.所在党支部 ?? '', { phone: row.手机号 ?? '' })
-  const posts = await app.inside((ctx) => app.house.services.identity.posts(ctx, holder.accountId))
+  const holder = await testApp.signIn('MEMBER', row.所在党支部 ?? '', { phone: row.手机号 ?? '' })
+  const posts = await testApp.inside((ctx) => testApp.app.services.identity.posts(ctx, holder.accountId))
   return holder.as(posts.find((post) => post.role === role)?.id ?? '')
 }
 
@@ -109,7 +110,7 @@ describe('party posts', () => {
   ]
 
   test('titles fill the seats and propose one batch; after its approval the branch holds and confirms a meeting', async () => {
-    const preview = await previewFile(app, department, roster(rows))
+    const preview = await previewFile(testApp, department, roster(rows))
     expect((await membersOf('隔界村党支部')).total).toBe(0)
     const done = await load(rows)
     expect(done.outcomes).toEqual(Array(5).fill('added'))
@@ -130,9 +131,9 @@ describe('party posts', () => {
     await approve(done.id)
     expect((await load(rows)).outcomes).toEqual(Array(5).fill('unchanged'))
     expect((await security.call(listPostBatches)).items).toHaveLength(1)
-    await holdThemeDay(await signInAs(secretary, 'BRANCH_SECRETARY'), await signInAs(recorder, 'RECORDER'), app.node('隔界村党支部'))
+    await holdThemeDay(await signInAs(secretary, 'BRANCH_SECRETARY'), await signInAs(recorder, 'RECORDER'), testApp.node('隔界村党支部'))
 
-    const undone = await undoFile(app, department, done.id)
+    const undone = await undoFile(testApp, department, done.id)
     expect(undone.outcomes).toEqual(Array(5).fill('kept'))
     expect((await membersOf('隔界村党支部')).total).toBe(5)
   })
@@ -149,9 +150,9 @@ describe('party posts', () => {
   })
 
   test('a secretary imports the own branch, and its titles are left to the superior with a warning', async () => {
-    const own = await app.signIn('BRANCH_SECRETARY', '老刘村党支部')
+    const own = await testApp.signIn('BRANCH_SECRETARY', '老刘村党支部')
     const file = [person('马一', '', { 党内职务: '组织委员' }), person('马二', '南科村党支部'), { ...secretary, 所在党支部: '' }]
-    const done = await importFile(app, own, roster(file, '老刘村党支部'))
+    const done = await importFile(testApp, own, roster(file, '老刘村党支部'))
     expect(done.outcomes).toEqual(['added', 'failed', 'failed'])
     expect(messagesOf(done)).toEqual(matching(/无权提交/, /找不到“南科村党支部”/, /^该身份证号已在其他党组织登记/))
   })
@@ -167,7 +168,7 @@ test('branches are found by long and short forms, and never by a name that fits 
     '上南科村党支部',
     '金水河镇党委',
   ]
-  const preview = await previewFile(app, department, roster(names.map((name, n) => person(`张${'一二三四五六七'[n]}`, name))))
+  const preview = await previewFile(testApp, department, roster(names.map((name, n) => person(`张${'一二三四五六七'[n]}`, name))))
   expect(preview.outcomes).toEqual(['added', 'added', 'added', 'failed', 'failed', 'failed', 'failed'])
   expect(preview.rows.slice(0, 3).map(({ display }) => display.branch)).toEqual(['南科村党支部', '南科村党支部', '勐拉镇新寨村党支部'])
   expect(messagesOf(preview).slice(3)).toEqual(matching(/有2个组织/, /找不到/, /找不到/, /不直接管理党员/))
@@ -175,7 +176,7 @@ test('branches are found by long and short forms, and never by a name that fits 
 
 test('imported members are in the opening balance of the year’s statistics', async () => {
   await load([person('杨一', '乌丫坪村党支部'), person('杨二', '乌丫坪村党支部')])
-  const params = { organisationId: app.node('乌丫坪村党支部').id, year: dayOf(new Date()).slice(0, 4) }
+  const params = { organisationId: testApp.node('乌丫坪村党支部').id, year: dayOf(new Date()).slice(0, 4) }
   const { figures } = await department.call(getStatistics, { params: params as never })
   expect(figures).toMatchObject({ beginning: 2, end: 2, changes: [], unexplained: [] })
 })
@@ -194,10 +195,10 @@ test('a month stays a month until that date is edited, and a missing value is as
   expect(messagesOf(await load([row]))).toEqual([''])
 
   const exported = await department.call(getRosterBook, { params: { organisationId: before.organisationId } })
-  const again = await previewFile(app, department, { ...roster([]), file: exported as Buffer })
+  const again = await previewFile(testApp, department, { ...roster([]), file: exported as Buffer })
   expect(again.rows).toMatchObject([{ outcome: 'unchanged', cells: { joinedOn: '1985年3月' }, problems: [] }])
 
-  const admin = await app.signIn('COMMITTEE_ADMIN', '金水河镇党委')
+  const admin = await testApp.signIn('COMMITTEE_ADMIN', '金水河镇党委')
   const params = { organisationId: before.organisationId, memberId: before.id }
   const { name, bornOn, joinedOn, fullMemberOn, version } = before
   const body = memberBody({ name, bornOn, joinedOn, fullMemberOn, version, identityNumber: row.身份证号 ?? '', work: '务农' })
@@ -218,16 +219,16 @@ test('a sheet changes plain fields only, erases nothing, matches masked numbers,
   expect(second.rows[0]?.problems.map(({ field }) => field)).toEqual(['joinedOn', 'branch'])
   const expected = { address: '二组', work: '务农', bornOn: '1950-04-04', joinedOn: '1985-03-12', organisationName: '南科村党支部' }
   expect(await recordOf('熊改')).toMatchObject(expected)
-  const masked = await previewFile(app, department, roster([{ ...row, 身份证号: maskIdentity(row.身份证号 ?? '') }]))
+  const masked = await previewFile(testApp, department, roster([{ ...row, 身份证号: maskIdentity(row.身份证号 ?? '') }]))
   expect(masked.outcomes).toEqual(['changed'])
-  expect(messagesOf(await previewFile(app, department, roster([{ ...row, 姓名: '别人', 出生日期: '1960-01-01' }])))).toEqual(
+  expect(messagesOf(await previewFile(testApp, department, roster([{ ...row, 姓名: '别人', 出生日期: '1960-01-01' }])))).toEqual(
     matching(/是否串行/),
   )
 
-  expect((await undoFile(app, department, first.id)).outcomes).toEqual(['kept'])
-  expect((await undoFile(app, department, second.id)).outcomes).toEqual(['undone'])
+  expect((await undoFile(testApp, department, first.id)).outcomes).toEqual(['kept'])
+  expect((await undoFile(testApp, department, second.id)).outcomes).toEqual(['undone'])
   expect((await recordOf('熊改')).address).toBe('一组')
-  expect((await undoFile(app, department, first.id)).outcomes).toEqual(['undone'])
+  expect((await undoFile(testApp, department, first.id)).outcomes).toEqual(['undone'])
 })
 
 test('undo of several batches removes members, seats and unused accounts, and the same file can be imported again', async () => {
@@ -238,7 +239,7 @@ test('undo of several batches removes members, seats and unused accounts, and th
     expect(messagesOf(done)[519]).toContain('书记已是周民')
     expect((await approve(done.id)).counts).toEqual([{ state: 'GRANTED', count: 2 }])
     expect((await membersOf('普角村党支部')).total).toBe(520)
-    expect(new Set((await undoFile(app, department, done.id)).outcomes)).toEqual(new Set(['undone']))
+    expect(new Set((await undoFile(testApp, department, done.id)).outcomes)).toEqual(new Set(['undone']))
     expect((await membersOf('普角村党支部')).total).toBe(0)
     expect(await seatsAt('普角村党支部')).toEqual([])
   }
@@ -254,14 +255,14 @@ test('a list of posts is read with the titles that offices write', async () => {
     ['何五', '1340000', '南科村党支部', '书记'],
     ['何六', '13400000006', '南科村党支部', '党委管理员'],
   ]
-  const input = { kind: 'posts' as const, into: app.node('金平县委'), file }
-  const done = await importFile(app, department, input)
+  const input = { kind: 'posts' as const, into: testApp.node('金平县委'), file }
+  const done = await importFile(testApp, department, input)
   expect(done.outcomes).toEqual(['added', 'added', 'added', 'failed', 'failed', 'failed'])
   expect(messagesOf(done).slice(3)).toEqual(matching(/无法识别职务“会计”/, /11位手机号/, /没有党委管理员这个岗位/))
   const { items } = await security.call(listPostProposals, { query: { batchId: done.id } })
   expect(items.map(({ role }) => role)).toEqual(['BRANCH_SECRETARY', 'RECORDER', 'COMMITTEE_ADMIN'])
-  expect((await importFile(app, department, input)).outcomes.slice(0, 3)).toEqual(Array(3).fill('unchanged'))
-  expect((await undoFile(app, department, done.id)).outcomes.slice(0, 3)).toEqual(Array(3).fill('undone'))
+  expect((await importFile(testApp, department, input)).outcomes.slice(0, 3)).toEqual(Array(3).fill('unchanged'))
+  expect((await undoFile(testApp, department, done.id)).outcomes.slice(0, 3)).toEqual(Array(3).fill('undone'))
   expect((await security.call(listPostProposals, { query: { batchId: done.id } })).batch.state).toBe('WITHDRAWN')
 })
 
@@ -270,7 +271,7 @@ test('a missing column is no warning in every row, but a shared mobile number is
     ...row,
     手机号: '13500000009',
   }))
-  const preview = await previewFile(app, department, roster(rows))
+  const preview = await previewFile(testApp, department, roster(rows))
   expect(messagesOf(preview)).toEqual(matching(/^$/, /^与另一名党员的手机号相同/))
   const { notices } = await department.call(getImportMapping, { params: { importId: preview.id } })
   expect(notices.map(({ zh }) => zh)).toEqual(matching(/民族.*其他/, /人员类别.*推算/, /转为正式党员日期.*推算/))
@@ -281,5 +282,5 @@ test('a clerk without an organisation does not become an administrator of the co
     ['姓名', '手机号', '岗位'],
     ['漏填', '13500000010', '党务干事'],
   ]
-  expect((await previewFile(app, department, { kind: 'posts', into: app.node('金平县委'), file })).outcomes).toEqual(['failed'])
+  expect((await previewFile(testApp, department, { kind: 'posts', into: testApp.node('金平县委'), file })).outcomes).toEqual(['failed'])
 })

@@ -1,5 +1,5 @@
 /** A workbook as text, whatever format it came in, and the limits on its size. */
-import { type DomainError, wrong } from '#platform/errors'
+import { type DomainError, validationError } from '#platform/errors'
 
 /** What one file may hold. Rows and cells count those with a value, in all sheets together. */
 export const limits = {
@@ -48,7 +48,7 @@ export const missingResult = '#NO_RESULT!'
 export const columnName = (index: number): string =>
   (index < 26 ? '' : columnName(Math.floor(index / 26) - 1)) + String.fromCodePoint(65 + (index % 26))
 
-export const fileError = (zh: string, en: string): DomainError => wrong('INVALID', 'body.file', zh, en)
+export const fileError = (zh: string, en: string): DomainError => validationError('INVALID', 'body.file', zh, en)
 
 export const damagedFile = (): DomainError =>
   fileError(

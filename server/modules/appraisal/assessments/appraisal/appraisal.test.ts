@@ -3,13 +3,13 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import * as contract from '#contract/appraisal/appraisals'
 import { listMyTasks } from '#contract/portal/tasks'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { insert, sql } from '#platform'
 import { voteOnSecretaries } from '../../../../test/appraisal.ts'
 import { plantAssessment, tablesShownIn } from '../../../../test/assessment.ts'
 
-let home: OpenTestHouse
+let testApp: TestApp
 let office: Person
 let secretaries: Person[]
 let voters: Person[]
@@ -17,16 +17,16 @@ let params: { organisationId: string; assessmentId: string }
 let mine: { organisationId: string; year: string }
 
 beforeAll(async () => {
-  home = await openTestHouse()
-  const town = home.node('甲镇党委')
-  office = await home.signIn('COMMITTEE_ADMIN', town)
-  const people = (branch: string, ids: string[]) => Promise.all(ids.map((memberId) => home.signIn('MEMBER', branch, { memberId })))
-  const [first, ...others] = await people('甲村党支部', await home.addMembers('甲村党支部', 8))
-  secretaries = [first ?? office, ...(await people('乙村党支部', await home.addMembers('乙村党支部', 1)))]
+  testApp = await createTestApp()
+  const town = testApp.node('甲镇党委')
+  office = await testApp.signIn('COMMITTEE_ADMIN', town)
+  const people = (branch: string, ids: string[]) => Promise.all(ids.map((memberId) => testApp.signIn('MEMBER', branch, { memberId })))
+  const [first, ...others] = await people('甲村党支部', await testApp.addMembers('甲村党支部', 8))
+  secretaries = [first ?? office, ...(await people('乙村党支部', await testApp.addMembers('乙村党支部', 1)))]
   voters = others
-  const { assessmentId } = await home.inside(async (ctx) => {
-    const planted = await plantAssessment(ctx, town, home.node('甲村党支部'), [])
-    const { id: unitId, name: unitName, path } = home.node('乙村党支部')
+  const { assessmentId } = await testApp.inside(async (ctx) => {
+    const planted = await plantAssessment(ctx, town, testApp.node('甲村党支部'), [])
+    const { id: unitId, name: unitName, path } = testApp.node('乙村党支部')
     await ctx.query(
       insert('assessments.session', {
         county: town.county,
@@ -39,7 +39,7 @@ beforeAll(async () => {
       }),
     )
     for (const [n, name] of ['甲村党支部', '乙村党支部'].entries()) {
-      const organisationId = home.node(name).id
+      const organisationId = testApp.node(name).id
       await ctx.query(
         sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on) values (${organisationId}, 1, '2024-01-01', '2099-01-01')`,
       )
@@ -58,7 +58,7 @@ beforeAll(async () => {
   params = { organisationId: town.id, assessmentId }
   mine = { organisationId: town.id, year: '2025' }
 })
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 const tasksOf = async (person: Person) =>
   (await person.call(listMyTasks)).items.flatMap(({ kind }) => /^assessments\.appraisal\.(.*)/.exec(kind)?.[1] ?? [])
@@ -77,7 +77,7 @@ test('before: the secretaries are called, write only their own words, and do not
   expect(await tasksOf(one)).toEqual(['write'])
   await one.call(contract.putMyWords, { params: mine, body: { words: '问题：党课少。' } })
   expect(await tasksOf(one)).toEqual([])
-  const [stranger = ''] = await home.addMembers('丙村党支部', 1)
+  const [stranger = ''] = await testApp.addMembers('丙村党支部', 1)
   const refused = await office.refusal(contract.putAppraisal, { params, body: { ...plan([], 1).body, voterIds: [stranger] } })
   expect(refused).toMatchObject({ code: 'INVALID' })
   await office.call(contract.putAppraisal, plan(voters, planned.version))
@@ -86,10 +86,10 @@ test('before: the secretaries are called, write only their own words, and do not
 })
 
 test('before: a secretary chooses no voters, under whatever account, and no ballot opens once the assessment is closed', async () => {
-  const setState = (state: string) => home.inside((ctx) => ctx.query(sql`update assessments.assessment set state = ${state}`))
-  await home.inside((ctx) => ctx.query(sql`update platform.account set name = '书记0' where id = ${secretaries[0]?.accountId}`))
-  const twin = await home.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '书记0' })
-  await home.inside((ctx) => ctx.query(sql`update platform.account set subject_id = null where id = ${twin.accountId}`))
+  const setState = (state: string) => testApp.inside((ctx) => ctx.query(sql`update assessments.assessment set state = ${state}`))
+  await testApp.inside((ctx) => ctx.query(sql`update platform.account set name = '书记0' where id = ${secretaries[0]?.accountId}`))
+  const twin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '书记0' })
+  await testApp.inside((ctx) => ctx.query(sql`update platform.account set subject_id = null where id = ${twin.accountId}`))
   expect(await twin.ask(contract.putAppraisal, plan(voters, 2))).toMatchObject({ body: { code: 'SAME_PERSON' } })
   await setState('CLOSED')
   expect(await office.ask(contract.moveAppraisal, { params, body: { to: 'DURING' } })).toMatchObject({ body: { code: 'WRONG_STATE' } })
@@ -105,7 +105,7 @@ test('during: one ballot each; four are not counted; after the count only sums o
     { words: '' },
   ])
   const vote = (voter: Person, n: number) =>
-    voteOnSecretaries(voter, home.stranger, mine, [
+    voteOnSecretaries(voter, testApp.stranger, mine, [
       { memberId: one.memberId, grade: n < 3 ? 'GOOD' : 'AVERAGE' },
       ...(n < 2 ? [{ memberId: two.memberId, grade: 'POOR' as const }] : []),
     ])
@@ -132,13 +132,13 @@ test('after: nobody grades themselves, and each is told their own when all have 
     params: { ...params, secretaryId: secretaries[n]?.memberId ?? '' },
     body: { remark: '', comment: '党课要补上。', band: 'FAIRLY_GOOD' as const, version: appraisal?.reports[n]?.version ?? 0 },
   })
-  const town = home.node('甲镇党委')
+  const town = testApp.node('甲镇党委')
   const atOffice = one.as(
-    await home.inside((ctx) =>
-      home.house.services.identity.putPost(ctx, { accountId: one.accountId, role: 'COMMITTEE_ADMIN', nodeId: town.id }),
+    await testApp.inside((ctx) =>
+      testApp.app.services.identity.putPost(ctx, { accountId: one.accountId, role: 'COMMITTEE_ADMIN', nodeId: town.id }),
     ),
   )
-  home.house.services.forget()
+  testApp.app.services.forget()
   expect(await atOffice.refusal(contract.putComment, grade(0))).toMatchObject({ code: 'SAME_PERSON' })
   await office.call(contract.putComment, grade(0))
   expect((await atOffice.call(contract.getAppraisal, { params })).appraisal?.reports[0]).toMatchObject({ band: null, votes: null })
@@ -153,5 +153,5 @@ test('after: nobody grades themselves, and each is told their own when all have 
     report: { band: 'FAIRLY_GOOD', votes: { GOOD: 3 } },
   })
   expect(await voters[0]?.call(contract.getMyAppraisal, { params: mine })).toMatchObject({ heard: [], report: null, ballot: 'CAST' })
-  expect(await tablesShownIn(home, home.node('甲村党支部').path), 'the unit reads no votes').toEqual(['session'])
+  expect(await tablesShownIn(testApp, testApp.node('甲村党支部').path), 'the unit reads no votes').toEqual(['session'])
 })

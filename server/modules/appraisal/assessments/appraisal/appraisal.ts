@@ -16,20 +16,20 @@ import { memberNamesOf } from '#modules/directory/members'
 import { seatsOf } from '#modules/directory/organisations'
 import {
   accountsOf,
-  cannot,
+  domainError,
   type Context,
   DomainError,
   fewNames,
   hashOf,
   isOneOf,
-  mustBeAt,
+  assertState,
   type Node,
   put,
   save,
-  sentAgain,
+  checkIdempotency,
   sql,
   update,
-  wrong,
+  validationError,
 } from '#platform'
 import type { Box, Boxes } from '#modules/party-life/reviews'
 import { ballotsToCount, reckon } from '#rules'
@@ -55,7 +55,7 @@ export const boxOf = ({ county, organisationId, year }: Assessment): Box => ({ c
 
 /** @throws DomainError WRONG_STATE */
 export const mustBe = (state: State, from: readonly State[], zh: string, en: string): void =>
-  mustBeAt({ record: { zh: '述职评议', en: 'the appraisal' }, states: appraisalStates.words }, { zh, en, from }, state)
+  assertState({ record: { zh: '述职评议', en: 'the appraisal' }, states: appraisalStates.words }, { zh, en, from }, state)
 
 const find = (ctx: Context, of: Of) => ctx.find(sql<Stored>`select * from assessments.appraisal where ${ofAppraisal(of)}`)
 
@@ -97,13 +97,13 @@ async function ownAmongSecretaries(ctx: Context, of: Of): Promise<string[]> {
 /** @param memberId whom the step is about; without, all who report @throws DomainError SAME_PERSON */
 async function refuseOwnCase(ctx: Context, of: Of, memberId?: string): Promise<void> {
   if ((await ownAmongSecretaries(ctx, of)).some((own) => own === (memberId ?? own)))
-    throw cannot('SAME_PERSON', '您自己也在述职，这一步请另一位同志办。', 'You report yourself, so somebody else takes this step.')
+    throw domainError('SAME_PERSON', '您自己也在述职，这一步请另一位同志办。', 'You report yourself, so somebody else takes this step.')
 }
 
 /** @throws DomainError WRONG_STATE */
 function mustBeInTime({ state }: Assessment): void {
   if (state !== 'PUBLISHED' && state !== 'BEGUN')
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '述职评议在考核方案发布之后、考核结束之前进行。',
       'An appraisal is held after the scheme is published and before the assessment is closed.',
@@ -174,14 +174,14 @@ export async function prepare(ctx: Context, office: Node, assessment: Assessment
   for (const { memberId, name } of await seatsOf(ctx, [office.id])) if (memberId) names.set(memberId, name)
   const stranger = voterIds.findIndex((id) => !names.has(id))
   if (stranger >= 0)
-    throw wrong(
+    throw validationError(
       'INVALID',
       `body.voterIds.${stranger}`,
       '请从本级和下级党组织的党员中选。',
       'Choose among the members of this organisation and those below it.',
     )
   const contentHash = hashOf({ focus, meetsOn, voterIds: voterIds.toSorted() })
-  if (sentAgain(before, {}, { contentHash }, version) === undefined)
+  if (checkIdempotency(before, {}, { contentHash }, version) === undefined)
     await ctx.query(save('assessments.appraisal', before, { county, assessmentId }, { focus, meetsOn, contentHash }, { state: 'BEFORE' }))
   await ctx.query(sql`delete from assessments.voter where ${ofAppraisal(assessment)}`)
   const voters = [...names].map(([memberId, name]) => ({ county, assessmentId, memberId, path, name }))
@@ -229,14 +229,14 @@ async function open(ctx: Context, boxes: Boxes, assessment: Assessment, { state 
   const least = ballotsToCount()
   if (voters.length < least) {
     const zh = `参加测评的只有${voters.length}人，少于${least}人就看得出是谁投的。请再加${least - voters.length}人。`
-    throw cannot(
+    throw domainError(
       'TOO_FEW_VOTERS',
       zh,
       `Only ${voters.length} would vote, and fewer than ${least} can be told apart. Add ${least - voters.length}.`,
     )
   }
   if ((await reportsOf(ctx, assessment)).length === 0)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '被考核单位都没有登记书记，请先登记班子。',
       'No unit has a secretary on record; enter their committees first.',
@@ -258,10 +258,10 @@ async function count(ctx: Context, boxes: Boxes, assessment: Assessment, { state
     for (const [n, { memberId, votes: paper }] of body.paper.entries()) {
       const name = reports.find((report) => report.memberId === memberId)?.name
       if (name === undefined || body.paper.findIndex((row) => row.memberId === memberId) < n)
-        throw wrong('INVALID', `body.paper.${n}.memberId`, '每位述职的书记填一行。', 'One line for each secretary who reports.')
+        throw validationError('INVALID', `body.paper.${n}.memberId`, '每位述职的书记填一行。', 'One line for each secretary who reports.')
       if (sumOf(paper) <= most) continue
       const zh = `${name}的纸质票合计${sumOf(paper)}张，多于没有用手机投票的${most}人，请核对。`
-      throw wrong(
+      throw validationError(
         'VOTES_DO_NOT_ADD_UP',
         `body.paper.${n}.votes`,
         zh,
@@ -283,7 +283,7 @@ async function tellAll(ctx: Context, assessment: Assessment, { state }: Stored):
   const reports = await reportsOf(ctx, assessment)
   const lacking = reports.filter((report) => report.band === null || report.comment.trim() === '').map(({ name }) => name)
   if (lacking.length > 0)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       `${fewNames(lacking).zh}还没有点评或等次，请先写好。`,
       `A comment or a band is lacking for ${fewNames(lacking).en}; write them first.`,

@@ -1,7 +1,7 @@
 /** 述职评议 by its addresses: those of the office, and those of whoever reports or votes. */
 import type { z } from 'zod'
 import * as contract from '#contract/appraisal/appraisals'
-import { type Context, DomainError, handle, type Handled, handleInSteps, type Node, type Services, sql } from '#platform'
+import { type Context, DomainError, handle, type RouteHandler, handleInSteps, type Node, type Services, sql } from '#platform'
 import { Boxes } from '#modules/party-life/reviews'
 import { boxOf, comment, move, mustBe, ofAppraisal, prepare, reportsOf, show, type Stored, untold } from './appraisal.ts'
 import { type Assessment, getAssessment } from '../read.ts'
@@ -11,7 +11,7 @@ interface Address {
   year: string
 }
 
-export function appraisalRoutes(services: Services): Handled[] {
+export function appraisalRoutes(services: Services): RouteHandler[] {
   const boxes = new Boxes(services)
   /** Does a step, one at a time, and answers with the appraisal as it then stands. */
   async function then(ctx: Context, office: Node, id: string, step: (assessment: Assessment) => Promise<void>) {

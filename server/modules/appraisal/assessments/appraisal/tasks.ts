@@ -1,7 +1,7 @@
 /** What an appraisal tells people, and what it waits for. */
 import { boxOfAppraisal } from '#contract/party-life/ballots'
 import { holds } from '#contract/roles'
-import { accountsOf, type Context, sql, type Task, tell } from '#platform'
+import { accountsOf, type Context, sql, type Task, notifyAll } from '#platform'
 import { boxIdOf } from '#modules/party-life/reviews'
 import { dayOf } from '#rules'
 import type { Assessment } from '../read.ts'
@@ -37,7 +37,7 @@ export async function tellOfAppraisal(
   memberIds: readonly string[],
   once = '',
 ): Promise<void> {
-  await tell(ctx, (await accountsOf(ctx, memberIds)).values(), {
+  await notifyAll(ctx, (await accountsOf(ctx, memberIds)).values(), {
     kind: 'assessments.appraisal',
     ...told[what],
     because: { zh: `您参加${of.organisationName}的述职评议。`, en: `You take part in the appraisal by ${of.organisationName}.` },

@@ -1,6 +1,6 @@
 /** Telling people of their sessions: once when the schedule is announced, again when theirs has changed, the day before, and on the day. */
-import { cannot, type Context, DomainError, type Job, type Notice, notify, sql, update } from '#platform'
-import { clockOf, dayOf, momentOn, type Sentence } from '#rules'
+import { domainError, type Context, DomainError, type Job, type Notice, notify, sql, update } from '#platform'
+import { clockOf, dayOf, momentOn, type LocalizedText } from '#rules'
 import { type Assessment, isVoid, officeOf } from '../read.ts'
 import { clashesOf, mustHavePlan, standingOf, untold } from './plan.ts'
 import { diary, mustBeOpen, of } from './pool.ts'
@@ -9,7 +9,7 @@ import { holdUnits, inTime, listUnits, momentInWords, peopleOfUnit, sits, sittin
 /** One notice for each person of these sessions; an expert's names all that they have among `all`. */
 async function noticesOf(ctx: Context, units: readonly Unit[], all: readonly Unit[], notice: Omit<Notice, 'accountId' | 'body' | 'href'>) {
   const notices: Notice[] = []
-  const add = (accountId: string, body: Sentence, part: string) => {
+  const add = (accountId: string, body: LocalizedText, part: string) => {
     const once = notice.once.replace('…', part)
     notices.push({ ...notice, accountId, body, href: diary, once, insteadOf: once.slice(0, once.lastIndexOf(':')) })
   }
@@ -42,7 +42,7 @@ export async function announce(ctx: Context, assessment: Assessment): Promise<nu
   const { county, id, title, organisationName } = assessment
   const changed = untold(standing)
   if (changed.some(({ start }) => start < ctx.now.getTime()))
-    throw cannot('WRONG_STATE', '有的场次时间已经过去，请重新排一次。', 'Some times are past by now: solve it again.')
+    throw domainError('WRONG_STATE', '有的场次时间已经过去，请重新排一次。', 'Some times are past by now: solve it again.')
   if (changed.length === 0) return 0
   for (const { unitId, room, start, minutes } of changed.map((each) => ({ ...each, minutes: reading + talk }))) {
     const before = standing.units.find((unit) => unit.unitId === unitId)

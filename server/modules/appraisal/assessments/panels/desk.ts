@@ -1,7 +1,7 @@
 /** The experts' desk 专家席: the day as it stands now. Who is late is worked out at each look and written down nowhere. */
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/appraisal/panels'
-import { cannot, type Context, type Services, wrong } from '#platform'
+import { domainError, type Context, type Services, validationError } from '#platform'
 import { ring, type RoomNow, roomsNow } from '#modules/core/rooms'
 import { dayOf } from '#rules'
 import { isLive, openVideo } from '../sessions/lifecycle.ts'
@@ -61,12 +61,12 @@ export async function callTo(
   const unit = (await unitsOf(ctx, assessment)).find(({ id }) => id === sessionId)
   const expert = unit === undefined ? undefined : sitting(unit).find(({ accountId }) => accountId === whom)
   if (unit === undefined || (expert === undefined && whom !== unit.unitId))
-    throw wrong('INVALID', 'body.whom', '只能呼叫这一场的专家或单位。', 'Only the experts and the unit of this session are rung.')
+    throw validationError('INVALID', 'body.whom', '只能呼叫这一场的专家或单位。', 'Only the experts and the unit of this session are rung.')
   if (!canCall(ctx, unit))
-    throw cannot('WRONG_STATE', '考核当天、连线结束之前才能呼叫。', 'People are rung on the day of their session, until it has ended.')
+    throw domainError('WRONG_STATE', '考核当天、连线结束之前才能呼叫。', 'People are rung on the day of their session, until it has ended.')
   const people = expert === undefined ? await peopleOfUnit(ctx, unit.unitId) : [whom]
   if (people.length === 0)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       `${unit.unitName}没有能登录的书记或记录人，请打电话联系。`,
       `Nobody at ${unit.unitName} can sign in for it: telephone them.`,

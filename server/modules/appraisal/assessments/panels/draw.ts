@@ -3,7 +3,7 @@ import { hash, randomBytes } from 'node:crypto'
 import type { z } from 'zod'
 import type { BodyOf } from '#contract/operation'
 import { type Draw as Shown, expertFields, type putDraw } from '#contract/appraisal/panels'
-import { cannot, type Context, DomainError, insert, relation, sql, wrong } from '#platform'
+import { domainError, type Context, DomainError, insert, relation, sql, validationError } from '#platform'
 import { count, drawPanels } from '#rules'
 import { type Assessment, officeOf, whenOf } from '../read.ts'
 import { inLot, mustBeOpen, of, poolOf } from './pool.ts'
@@ -38,23 +38,33 @@ export async function draw(ctx: Context, assessment: Assessment, id: string, { p
   mustBeOpen(assessment)
   const units = await holdUnits(ctx, assessment)
   if (state === 'DRAFT' || state === 'CONSULTING')
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '方案发布以后才能抽签：那时参加考核的单位才定下来。',
       'Publish the scheme first: only then are the units settled.',
     )
   if (units.some((unit) => unit.startsAt !== null || unit.state !== 'WAITING'))
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '日程已经发出，不能整个重抽。有人要回避或不能参加的，登记以后只补抽那个席位。',
       'The schedule is announced, so the panels stay. Note who must stand aside or cannot come: that seat alone is drawn again.',
     )
   const least = count('ASSESS-PANEL', 'min', whenOf(assessment))
-  if (size < least) throw wrong('INVALID', 'body.size', `每组至少${least}人。`, `A panel has at least ${least} members.`)
+  if (size < least) throw validationError('INVALID', 'body.size', `每组至少${least}人。`, `A panel has at least ${least} members.`)
   if (fields.length > size)
-    throw wrong('INVALID', 'body.fields', `每组${size}人，最多要求${size}项专长。`, `A panel of ${size} has no more than ${size} fields.`)
+    throw validationError(
+      'INVALID',
+      'body.fields',
+      `每组${size}人，最多要求${size}项专长。`,
+      `A panel of ${size} has no more than ${size} fields.`,
+    )
   if (before.length > 0 && reason.trim() === '')
-    throw wrong('INVALID', 'body.reason', '重抽要写明原因，会和抽签一起公布。', 'Say why you draw again; it is published with the draw.')
+    throw validationError(
+      'INVALID',
+      'body.reason',
+      '重抽要写明原因，会和抽签一起公布。',
+      'Say why you draw again; it is published with the draw.',
+    )
   const pool = (await poolOf(ctx, assessment)).filter((expert) => expert.state !== 'LEFT')
   const asked = {
     seed: newSeed(),

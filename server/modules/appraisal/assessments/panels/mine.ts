@@ -3,7 +3,7 @@ import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/appraisal/panels'
 import { holds, type Permission } from '#contract/roles'
 import type { CalendarEntry } from '#modules/portal/papers'
-import { cannot, type Context, DomainError, type Post, sql, tell, update } from '#platform'
+import { domainError, type Context, DomainError, type Post, sql, notifyAll, update } from '#platform'
 import { type Assessment, assessmentOf, getAssessment, isVoid } from '../read.ts'
 import { drawsOf, presentDraw } from './draw.ts'
 import { findPlan } from './plan.ts'
@@ -106,11 +106,16 @@ export async function answerAppointment(
     if (unit === undefined || appointment === undefined) return []
     const { talkStart, end, unitName } = appointment
     if (Date.parse(start) !== Date.parse(appointment.start))
-      throw cannot('STALE_VERSION', '时间刚刚改过，请看了新的时间再答复。', 'The time has just changed: look at the new one, then answer.')
-    if (unit.state !== 'WAITING') throw cannot('WRONG_STATE', '考核已经开始，不用再答复。', 'The session has begun: no answer is needed.')
+      throw domainError(
+        'STALE_VERSION',
+        '时间刚刚改过，请看了新的时间再答复。',
+        'The time has just changed: look at the new one, then answer.',
+      )
+    if (unit.state !== 'WAITING')
+      throw domainError('WRONG_STATE', '考核已经开始，不用再答复。', 'The session has begun: no answer is needed.')
     if (comes ? unit.isConfirmed && !cannotCome(unit) : cannotCome(unit)) return [unit]
     if (!comes && unit.away.length >= mostRefusals)
-      throw cannot(
+      throw domainError(
         'WRONG_STATE',
         '已经改过好几次了，请直接和组织考核的同志商量。',
         'It was moved several times: please talk to those who assess.',
@@ -122,7 +127,7 @@ export async function answerAppointment(
     if (comes) return [unit]
     const assessment = await assessmentOf(part, unit)
     const { zh, en } = momentInWords(talkStart)
-    await tell(part, await peopleOfOffice(part, assessment), {
+    await notifyAll(part, await peopleOfOffice(part, assessment), {
       kind: 'assessments.schedule',
       title: { zh: `${unitName}${zh}不能参加考核`, en: `${unitName} cannot be there on ${en}` },
       body: { zh: '请另排一个时间。', en: 'Find another time.' },

@@ -10,9 +10,9 @@ import * as contract from '#contract/appraisal/panels'
 import { putFeed, readFeed } from '#contract/portal/papers'
 import { putEntries, putEntry } from '#contract/directory/registers'
 import { listMyTasks } from '#contract/portal/tasks'
-import { openTestHouse, type OpenTestHouse, type Person, type Planted } from '#test-app'
+import { createTestApp, type TestApp, type Person, type TestOrganisation } from '#test-app'
 import { carryOutChange } from '#modules/directory/organisations'
-import { inNameOf, insert, setClock, sql, transact } from '#platform'
+import { onBehalfOf, insert, setClock, sql, transact } from '#platform'
 import { addDays, dayOf, drawPanels as repeat, drawReplacement, momentOn } from '#rules'
 import { plainScheme } from '../../../../test/assessment.ts'
 import { memberBody } from '../../../../test/membership.ts'
@@ -26,20 +26,20 @@ import {
   readPanels,
   scheduleAndAnnounce,
 } from '../../../../test/panels.ts'
-import { doWhole } from '../../../../test/passTime.ts'
+import { runJobToEnd } from '../../../../test/passTime.ts'
 import { readPdf } from '../../../../test/pdf.ts'
 import { getSession, scoresThatCount } from '../read.ts'
 
 const county = '530102'
 const unitNames = ['东局', '南局', '西局', '北局']
-const tree: Planted[] = [
+const tree: TestOrganisation[] = [
   { name: '省委', kind: 'LOCAL_COMMITTEE', above: null, county: '530000' },
   { name: '党校', kind: 'BRANCH', above: '省委', county: '530112' },
   { name: '公路局', kind: 'GRASSROOTS_COMMITTEE', above: '省委', county },
-  ...['机关', '旧局', ...unitNames].map((name): Planted => ({ name, kind: 'BRANCH', above: '公路局', county })),
+  ...['机关', '旧局', ...unitNames].map((name): TestOrganisation => ({ name, kind: 'BRANCH', above: '公路局', county })),
 ]
 
-let home: OpenTestHouse
+let testApp: TestApp
 let office: Person
 let params: OfAssessment
 const people = new Map<string, Person>()
@@ -64,60 +64,60 @@ const announce = () => office.call(contract.announceSchedule, { params, body: {}
 
 async function enter(name: string, branch: string): Promise<string> {
   const memberId = randomUUID()
-  await person(branch).call(putMember, { params: { organisationId: home.node(branch).id, memberId }, body: memberBody({ name }) })
-  people.set(name, await home.signIn('MEMBER', branch, { name, memberId }))
+  await person(branch).call(putMember, { params: { organisationId: testApp.node(branch).id, memberId }, body: memberBody({ name }) })
+  people.set(name, await testApp.signIn('MEMBER', branch, { name, memberId }))
   return memberId
 }
 
 beforeAll(async () => {
-  home = await openTestHouse(tree)
-  office = await home.signIn('COMMITTEE_ADMIN', '公路局', { name: '何主任' })
-  for (const name of ['党校', '机关', ...unitNames]) people.set(name, await home.signIn('BRANCH_SECRETARY', name))
-  const { id: organisationId, path } = home.node('公路局')
+  testApp = await createTestApp(tree)
+  office = await testApp.signIn('COMMITTEE_ADMIN', '公路局', { name: '何主任' })
+  for (const name of ['党校', '机关', ...unitNames]) people.set(name, await testApp.signIn('BRANCH_SECRETARY', name))
+  const { id: organisationId, path } = testApp.node('公路局')
   params = { organisationId, assessmentId: randomUUID() }
   const of = { county, assessmentId: params.assessmentId, areaCode: `${county}000000` }
   const sessions = unitNames.map((unitName) => ({
     ...of,
     id: randomUUID(),
-    unitId: home.node(unitName).id,
+    unitId: testApp.node(unitName).id,
     unitName,
-    path: home.node(unitName).path,
+    path: testApp.node(unitName).path,
   }))
   const what = { organisationId, organisationName: '公路局', path, year: 2025, title: '年终考核', state: 'PUBLISHED', scheme: plainScheme }
-  await home.inside(async (ctx) => {
+  await testApp.inside(async (ctx) => {
     await ctx.query(insert('assessments.assessment', { county, id: params.assessmentId, ...what }))
     await ctx.query(insert('assessments.session', sessions))
   })
 })
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 test('members are invited, have it on their 今天 and get the post; own unit and a post at a merged predecessor are found, kin is declared', async () => {
   expect(await kindsOf(office)).toEqual(['invite'])
   const ids = [await enter('赵一', '东局')]
   for (const name of ['钱二', '孙三', '李四', '周五']) ids.push(await enter(name, '机关'))
-  await home.inside(async (ctx) => {
-    const post = { accountId: person('钱二').accountId, nodeId: home.node('旧局').id, from: '2015-01-01', until: '2018-12-31' }
-    await home.house.services.identity.putPost(ctx, { ...post, role: 'BRANCH_SECRETARY' })
+  await testApp.inside(async (ctx) => {
+    const post = { accountId: person('钱二').accountId, nodeId: testApp.node('旧局').id, from: '2015-01-01', until: '2018-12-31' }
+    await testApp.app.services.identity.putPost(ctx, { ...post, role: 'BRANCH_SECRETARY' })
     const paper = { documentNo: '1号', decidedOn: '2025-09-01', effectiveOn: '2025-09-01', note: '' }
-    const merge = { ...paper, change: { kind: 'MERGE', into: home.node('南局').id } } as const
-    const by = inNameOf(
+    const merge = { ...paper, change: { kind: 'MERGE', into: testApp.node('南局').id } } as const
+    const by = onBehalfOf(
       { id: office.accountId },
-      { id: office.postId, role: 'ORG_DEPARTMENT', node: home.node('省委'), from: '', until: null },
+      { id: office.postId, role: 'ORG_DEPARTMENT', node: testApp.node('省委'), from: '', until: null },
     )
-    await ctx.as(by, (part) => carryOutChange(part, home.node('旧局'), randomUUID(), merge))
+    await ctx.as(by, (part) => carryOutChange(part, testApp.node('旧局'), randomUUID(), merge))
   })
   await inviteMembers(office, params, ids)
   await inviteMembers(office, params, ids)
   expect(await noticesOf(person('孙三'), 'assessments.invited')).toHaveLength(1)
   expect(await tasksOf(person('孙三'))).toMatchObject([{ title: { zh: '邀请您担任年终考核的专家' }, href: '/assessing' }])
   const mine = { assessmentId: params.assessmentId }
-  await person('孙三').call(contract.declareMyConflict, { params: { ...mine, unitId: home.node('西局').id }, body: { ground: 'KIN' } })
+  await person('孙三').call(contract.declareMyConflict, { params: { ...mine, unitId: testApp.node('西局').id }, body: { ground: 'KIN' } })
   await person('孙三').call(contract.answerAsExpert, { params: mine, body: { takesPart: true } })
   expect(await tasksOf(person('孙三'))).toEqual([])
   expect(Object.fromEntries((await panels()).experts.map(({ name, conflicts }) => [name, conflicts]))).toEqual({
-    赵一: [{ unitId: home.node('东局').id, ground: 'SAME_UNIT', byName: null }],
-    钱二: [{ unitId: home.node('南局').id, ground: 'FORMER_POST', byName: null }],
-    孙三: [{ unitId: home.node('西局').id, ground: 'KIN', byName: '孙三' }],
+    赵一: [{ unitId: testApp.node('东局').id, ground: 'SAME_UNIT', byName: null }],
+    钱二: [{ unitId: testApp.node('南局').id, ground: 'FORMER_POST', byName: null }],
+    孙三: [{ unitId: testApp.node('西局').id, ground: 'KIN', byName: '孙三' }],
     李四: [],
     周五: [],
   })
@@ -131,8 +131,8 @@ test('too few experts are said in a sentence; somebody from outside comes by the
   const memberId = await enter('吴六', '党校')
   const invitation = { params, body: { experts: [{ memberId, fields: ['PARTY' as const] }] } }
   expect((await office.refusal(contract.inviteExperts, invitation)).fields).toMatchObject([{ path: 'body.experts.0.memberId' }])
-  const province = await home.signIn('ORG_DEPARTMENT', '省委')
-  const register = { organisationId: home.node('省委').id, register: 'experts' }
+  const province = await testApp.signIn('ORG_DEPARTMENT', '省委')
+  const register = { organisationId: testApp.node('省委').id, register: 'experts' }
   const [entry, said] = [
     { ...register, entryId: randomUUID() },
     { name: '吴六', unit: '党校教授', field: ['PARTY'] },
@@ -177,7 +177,7 @@ test('a schedule that cannot be says what would help; a move by hand shows its c
   await expect(solve({ days: [addDays(dayOf(new Date()), -1)] })).rejects.toThrow('已经过去')
   // Said by a device in another zone: 08:00 to 10:00 in Yunnan.
   const away = [{ from: `${addDays(day, -1)}T19:00:00-05:00`, until: `${addDays(day, -1)}T21:00:00-05:00` }]
-  await office.call(contract.putUnitAway, { params: { ...params, unitId: home.node('东局').id }, body: { away } })
+  await office.call(contract.putUnitAway, { params: { ...params, unitId: testApp.node('东局').id }, body: { away } })
   expect(await solve()).toEqual({ obstacle: null })
   const { unitId, planned } = await unit('东局')
   expect(planned?.start).toBe(at('10:15'))
@@ -217,7 +217,7 @@ test('the hours of experts stand beside the 11 and the 4 days, also on paper', a
 test('a unit that cannot come is moved alone, its calendar follows, and its answer to the old time is not taken', async () => {
   const token = randomBytes(32).toString('base64url')
   await person('东局').call(putFeed, { params: { feedId: randomUUID() }, body: { token, label: '手机' } })
-  const calendar = async () => String(await home.stranger.call(readFeed, { params: { token } }))
+  const calendar = async () => String(await testApp.stranger.call(readFeed, { params: { token } }))
   const before = await panels()
   expect(await calendar()).toMatch(/T063000Z[^]*SUMMARY:东局年终考核[^]*TRIGGER:-PT15M/)
   expect(await kindsOf(person('东局'))).toEqual(['appointment'])
@@ -260,7 +260,7 @@ test('whoever leaves loses the post; the seats wait for somebody who is in no ot
 test('everybody is reminded the day before and on the day, and one line speaks of it', async () => {
   const reminded = async (clock: string, on: string) => {
     setClock(new Date(momentOn(on, clock)))
-    await doWhole(home.house, 'assessments.remindOfSessions')
+    await runJobToEnd(testApp.app, 'assessments.remindOfSessions')
     const told = [person('西局'), person(the((await sitting('西局'))[0]).name)].map((who) => noticesOf(who, 'assessments.reminder'))
     return (await Promise.all(told)).flat().map(({ title }) => title.zh)
   }
@@ -295,9 +295,9 @@ test('a session that nobody began is on the office’s 今天, and is solved aga
 
 test('the pool, conflicts and vacancies stand behind a wall for units', async () => {
   const rowsFor = (name: string) =>
-    transact(home.house.services.pool, (ctx) =>
+    transact(testApp.app.services.pool, (ctx) =>
       ctx.as(
-        inNameOf({ id: office.accountId }, { id: office.postId, role: 'RECORDER', node: home.node(name), from: '', until: null }),
+        onBehalfOf({ id: office.accountId }, { id: office.postId, role: 'RECORDER', node: testApp.node(name), from: '', until: null }),
         (part) =>
           Promise.all(
             ['expert', 'conflict', 'vacancy'].map(
@@ -315,8 +315,8 @@ test('the pool, conflicts and vacancies stand behind a wall for units', async ()
 test('a panel member turns out to be the secretary’s brother after scoring: his score counts no more, and another is drawn to score', async () => {
   const { sessionId, unitId } = await unit('西局')
   const seats = await sitting('西局')
-  const given = { county, sessionId, path: home.node('公路局').path, turn: 1, marks: { 1: 9000, 2: 9000 } }
-  await home.inside(async (ctx) => {
+  const given = { county, sessionId, path: testApp.node('公路局').path, turn: 1, marks: { 1: 9000, 2: 9000 } }
+  await testApp.inside(async (ctx) => {
     await ctx.query(
       insert(
         'assessments.score',
@@ -334,7 +334,9 @@ test('a panel member turns out to be the secretary’s brother after scoring: hi
     expect.stringMatching(new RegExp(`^${brother.name}给的分不再计入。西局的席位由.+递补。$`)),
   )
   expect(await declare()).toEqual({ sentences: [] })
-  const counted = await home.inside(async (ctx) => scoresThatCount(ctx, (await getSession(ctx, home.node('公路局'), sessionId)).session))
+  const counted = await testApp.inside(async (ctx) =>
+    scoresThatCount(ctx, (await getSession(ctx, testApp.node('公路局'), sessionId)).session),
+  )
   expect([counted.length, (await sitting('西局')).length, (await unit('西局')).state]).toEqual([2, 3, 'SCORING'])
   expect(await noticesOf(person('西局'), 'assessments.recusal')).toMatchObject([{ title: { zh: `${brother.name}回避西局` } }])
   expect((await panels()).hours?.held).toMatchObject({ hours: 4, days: 1 })

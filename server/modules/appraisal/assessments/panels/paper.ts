@@ -1,6 +1,6 @@
 /** 考核日程 on A4: sessions, panels, the experts' hours, and the draw. */
-import { centred, fonts, note, Sheet, small } from '#modules/portal/papers'
-import { clockOf, dayInWords, dayOf } from '#rules'
+import { centred, fonts, note, PdfDocument, small } from '#modules/portal/papers'
+import { clockOf, formatDay, dayOf } from '#rules'
 import type { presentDraw } from './draw.ts'
 import { hoursOf } from './hours.ts'
 import { type Plan, placedOf, type Standing, untold } from './plan.ts'
@@ -16,14 +16,14 @@ export async function writeSchedule(
 ): Promise<Buffer> {
   const { assessment, units } = standing
   const title = `${assessment.title}日程`
-  const sheet = new Sheet(await fonts(), { title, foot: `${assessment.organisationName}　${title}`, at: now })
+  const sheet = new PdfDocument(await fonts(), { title, foot: `${assessment.organisationName}　${title}`, at: now })
   sheet.title(assessment.organisationName, title)
   const isDraft = untold(standing).length > 0 ? '草案，尚未发出　' : ''
   sheet.centred(`${isDraft}北京时间　每场阅看${frame.reading}分钟，连线${frame.talk}分钟`, note)
   const placed = placedOf(standing).toSorted((a, b) => a.start - b.start || a.room - b.room)
   for (const [day, own] of Map.groupBy(placed, ({ start }) => dayOf(new Date(start)))) {
     sheet.gap(8)
-    sheet.heading(dayInWords(day, '-').zh, small)
+    sheet.heading(formatDay(day, '-').zh, small)
     const rows = own.flatMap(({ unitId, room, start }) => {
       const at = (minutes: number) => clockOf(start + minutes * 60_000)
       const times = [centred(at(0)), centred(`${at(frame.reading)}–${at(frame.reading + frame.talk)}`), centred(`${room}号`)]
@@ -73,7 +73,7 @@ export async function writeSchedule(
   sheet.gap(10)
   for (const { turn, at, byName, reason, seedHash, published } of draws.toReversed()) {
     const why = reason === '' ? '' : `，原因：${reason}`
-    sheet.paragraph(`第${turn}次抽签：${dayInWords(dayOf(new Date(at)), '-').zh}，${byName}${why}`, note, 0)
+    sheet.paragraph(`第${turn}次抽签：${formatDay(dayOf(new Date(at)), '-').zh}，${byName}${why}`, note, 0)
     sheet.paragraph(published === null ? `种子的指纹 ${seedHash}` : `种子 ${published.asked.seed}`, note, 0)
   }
   return sheet.finish()

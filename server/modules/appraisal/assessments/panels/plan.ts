@@ -3,8 +3,8 @@ import { isDeepStrictEqual } from 'node:util'
 import type { z } from 'zod'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/appraisal/panels'
-import { cannot, type Context, DomainError, put, sql, update, wrong } from '#platform'
-import { clashes, dayInWords, dayOf, type Placed, scheduleAround, solveSchedule, worksOn } from '#rules'
+import { domainError, type Context, DomainError, put, sql, update, validationError } from '#platform'
+import { clashes, formatDay, dayOf, type Placed, scheduleAround, solveSchedule, worksOn } from '#rules'
 import { type Assessment, officeOf } from '../read.ts'
 import { type Expert, mustBeOpen, of, poolOf } from './pool.ts'
 import { holdUnits, type Unit, unitsOf } from './units.ts'
@@ -67,13 +67,14 @@ const save = (ctx: Context, { county, id }: Assessment, plan: Plan) =>
 
 function mustFit(ctx: Context, { assessment, units, plan }: Standing, frame: Frame): void {
   for (const day of frame.days.filter((each) => plan?.frame.days.includes(each) !== true)) {
-    const { zh, en } = dayInWords(day, dayOf(ctx.now))
-    if (day < dayOf(ctx.now)) throw wrong('INVALID', 'body.frame.days', `${zh}已经过去，请换一天。`, `${en} is past: choose another day.`)
+    const { zh, en } = formatDay(day, dayOf(ctx.now))
+    if (day < dayOf(ctx.now))
+      throw validationError('INVALID', 'body.frame.days', `${zh}已经过去，请换一天。`, `${en} is past: choose another day.`)
     if (!worksOn(day, assessment.county))
-      throw wrong('INVALID', 'body.frame.days', `${zh}不是工作日，请换一天。`, `${en} is no working day: choose another.`)
+      throw validationError('INVALID', 'body.frame.days', `${zh}不是工作日，请换一天。`, `${en} is no working day: choose another.`)
   }
   if (plan !== undefined && units.some(hasBegun) && (plan.frame.reading !== frame.reading || plan.frame.talk !== frame.talk))
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.frame.talk',
       '已经有单位考核过了，每个单位的时长要一样。',
@@ -91,7 +92,7 @@ export async function solve(
   const standing = await standingOf(ctx, assessment, holdUnits)
   const { units, plan } = standing
   if (units.length === 0 || units.some(({ panel }) => panel === null))
-    throw cannot('WRONG_STATE', '还有单位没有专家组，请先抽签。', 'Some units have no panel: draw first.')
+    throw domainError('WRONG_STATE', '还有单位没有专家组，请先抽签。', 'Some units have no panel: draw first.')
   mustFit(ctx, standing, frame)
   const now = ctx.now.getTime()
   const begun = units.filter(hasBegun).flatMap(announced)
@@ -116,7 +117,7 @@ export async function solve(
 /** @throws DomainError WRONG_STATE */
 export function mustHavePlan(standing: Standing): Plan {
   if (standing.plan === undefined || placedOf(standing).length < standing.units.length)
-    throw cannot('WRONG_STATE', '还有单位没有排进日程，请先排日程。', 'Some units have no time yet: solve the schedule first.')
+    throw domainError('WRONG_STATE', '还有单位没有排进日程，请先排日程。', 'Some units have no time yet: solve the schedule first.')
   return standing.plan
 }
 
@@ -128,10 +129,12 @@ export async function move(ctx: Context, assessment: Assessment, { moves }: Body
   const placed = new Map(placedOf(standing).map((each) => [each.unitId, each]))
   for (const [n, { unitId, room, start }] of moves.entries()) {
     const unit = standing.units.find((each) => each.unitId === unitId)
-    if (unit === undefined) throw wrong('INVALID', `body.moves.${n}.unitId`, '这个单位不在这次考核里。', 'This unit is not assessed here.')
+    if (unit === undefined)
+      throw validationError('INVALID', `body.moves.${n}.unitId`, '这个单位不在这次考核里。', 'This unit is not assessed here.')
     if (hasBegun(unit))
-      throw cannot('WRONG_STATE', `${unit.unitName}的考核已经开始，不能再挪。`, `The session of ${unit.unitName} has begun and stays.`)
-    if (Date.parse(start) < ctx.now.getTime()) throw wrong('INVALID', `body.moves.${n}.start`, '这个时间已经过去了。', 'That time is past.')
+      throw domainError('WRONG_STATE', `${unit.unitName}的考核已经开始，不能再挪。`, `The session of ${unit.unitName} has begun and stays.`)
+    if (Date.parse(start) < ctx.now.getTime())
+      throw validationError('INVALID', `body.moves.${n}.start`, '这个时间已经过去了。', 'That time is past.')
     placed.set(unitId, { unitId, room, start: Date.parse(start) })
   }
   await save(ctx, assessment, { ...plan, placed: [...placed.values()] })

@@ -4,7 +4,7 @@ import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/appraisal/panels'
 import { apart } from '#contract/roles'
 import { memberNamesOf } from '#modules/directory/members'
-import { accountsOf, cannot, type Context, isId, put, Scope, type Services, sql, tell, wrong } from '#platform'
+import { accountsOf, domainError, type Context, isId, put, Scope, type Services, sql, notifyAll, validationError } from '#platform'
 import type { Assessment } from '../read.ts'
 
 export type Expert = z.output<typeof contract.PoolExpert> & { postId: string }
@@ -18,7 +18,7 @@ export const of = ({ county, id }: Assessment) => sql`county = ${county} and ass
 /** @throws DomainError WRONG_STATE */
 export function mustBeOpen({ state }: Assessment): void {
   if (state === 'CLOSED')
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '这次考核已经结束，专家和日程不能再改。',
       'This assessment is closed: its experts and its schedule stay as they are.',
@@ -88,7 +88,7 @@ export async function givePost(
   field: string,
 ) {
   if ((await services.identity.posts(ctx, accountId)).some(({ role }) => apart.includes(role)))
-    throw wrong(
+    throw validationError(
       'POSTS_SEPARATE',
       field,
       `${name}是系统、安全或审计管理员，不能兼任专家。`,
@@ -111,7 +111,7 @@ export async function invite(ctx: Context, services: Services, assessment: Asses
   ])
   for (const [n, { memberId, fields }] of experts.entries()) {
     const field = `body.experts.${n}.memberId`
-    const refuse = (code: string, zh: string, en: string) => wrong(code, field, zh, en)
+    const refuse = (code: string, zh: string, en: string) => validationError(code, field, zh, en)
     const entry = entries.find((each) => each.memberId === memberId)
     const name = names.get(memberId) ?? entry?.name
     if (ids.indexOf(memberId) < n) throw refuse('INVALID', '这个人选了两次。', 'This person was chosen twice.')
@@ -138,7 +138,7 @@ export async function invite(ctx: Context, services: Services, assessment: Asses
     )
     if (!isNew) continue
     ctx.happened('assessments.expert.invited', { id: organisationId, county, path }, assessmentId, { person: memberId })
-    await tell(ctx, [accountId], {
+    await notifyAll(ctx, [accountId], {
       kind: 'assessments.invited',
       title: { zh: `邀请您担任${title}的专家`, en: `You are invited as an expert: ${title}` },
       body: { zh: '请答复能不能参加，有没有要回避的单位。', en: 'Say whether you take part, and which units you must not assess.' },

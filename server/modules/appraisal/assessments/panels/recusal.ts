@@ -4,7 +4,18 @@
  */
 import type { BodyOf } from '#contract/operation'
 import * as contract from '#contract/appraisal/panels'
-import { type Context, DomainError, insert, isOneOf, mustAgree, type Sentence, type Services, sql, tell, update } from '#platform'
+import {
+  type Context,
+  DomainError,
+  insert,
+  isOneOf,
+  requireApproval,
+  type LocalizedText,
+  type Services,
+  sql,
+  notifyAll,
+  update,
+} from '#platform'
 import { drawReplacement } from '#rules'
 import { putOut } from '#modules/core/rooms'
 import { panelChanged } from '../sessions/lifecycle.ts'
@@ -83,11 +94,11 @@ async function outsideOffice(ctx: Context, assessment: Assessment, pool: readonl
  * Draws for every seat that is empty. The seed is made with the lot: whoever knew it before could invite the one it would draw.
  * @param vacated sessions that somebody has just left @returns what became of each seat
  */
-export async function fillSeats(ctx: Context, assessment: Assessment, vacated: readonly Unit[] = []): Promise<Sentence[]> {
+export async function fillSeats(ctx: Context, assessment: Assessment, vacated: readonly Unit[] = []): Promise<LocalizedText[]> {
   mustBeOpen(assessment)
   const changed = new Set(vacated.map(({ id }) => id))
   const pool = await poolOf(ctx, assessment)
-  const said: Sentence[] = []
+  const said: LocalizedText[] = []
   for (const { sessionId, leftId, field } of (await vacanciesOf(ctx, assessment)).filter(({ drawnId }) => drawnId === null)) {
     const units = await holdUnits(ctx, assessment)
     const unit = units.find(({ id }) => id === sessionId)
@@ -120,7 +131,7 @@ async function tellDrawn(ctx: Context, unit: Unit, accountId: string): Promise<v
   const [appointment] = appointmentOf(unit)
   if (appointment === undefined) return
   const { zh, en } = momentInWords(appointment.start)
-  await tell(ctx, [accountId], {
+  await notifyAll(ctx, [accountId], {
     kind: 'assessments.schedule',
     title: { zh: `请您递补考核${unit.unitName}`, en: `You stand in to assess ${unit.unitName}` },
     body: isAhead(unit)
@@ -140,9 +151,16 @@ async function expertIn(ctx: Context, assessment: Assessment, accountId: string)
 }
 
 /** The office hears what an expert has done, and the expert what the office has noted. */
-async function tellOtherSide(ctx: Context, assessment: Assessment, { accountId }: Expert, title: Sentence, said: Sentence[], once: string) {
+async function tellOtherSide(
+  ctx: Context,
+  assessment: Assessment,
+  { accountId }: Expert,
+  title: LocalizedText,
+  said: LocalizedText[],
+  once: string,
+) {
   const isOwn = accountId === ctx.caller.account?.id
-  await tell(ctx, isOwn ? await peopleOfOffice(ctx, assessment) : [accountId], {
+  await notifyAll(ctx, isOwn ? await peopleOfOffice(ctx, assessment) : [accountId], {
     kind: 'assessments.recusal',
     title,
     body: isOwn && said.length > 0 ? together(said) : { zh: `由${ctx.account.name}登记。`, en: `Noted by ${ctx.account.name}.` },
@@ -152,7 +170,10 @@ async function tellOtherSide(ctx: Context, assessment: Assessment, { accountId }
   })
 }
 
-const together = (said: Sentence[]): Sentence => ({ zh: said.map(({ zh }) => zh).join(''), en: said.map(({ en }) => en).join(' ') })
+const together = (said: LocalizedText[]): LocalizedText => ({
+  zh: said.map(({ zh }) => zh).join(''),
+  en: said.map(({ en }) => en).join(' '),
+})
 
 const hasScored = async (ctx: Context, unit: Unit, accountId: string): Promise<boolean> =>
   (await ctx.find(sql`select from assessments.score where ${seatOf(unit, accountId)} limit 1`)) !== undefined
@@ -168,7 +189,7 @@ export async function declare(
   accountId: string,
   unitId: string,
   { ground }: BodyOf<typeof contract.putConflict>,
-): Promise<Sentence[]> {
+): Promise<LocalizedText[]> {
   const expert = await expertIn(ctx, assessment, accountId)
   const unit = (await holdUnits(ctx, assessment)).find((each) => each.unitId === unitId)
   if (unit === undefined) throw new DomainError('NOT_FOUND')
@@ -177,7 +198,7 @@ export async function declare(
   const dropsMarks = sits(unit, accountId) && (await hasScored(ctx, unit, accountId))
   if (dropsMarks && accountId !== ctx.account.id) {
     const { zh, en } = contract.conflictGrounds.words[ground]
-    await mustAgree(ctx, services, {
+    await requireApproval(ctx, services, {
       operation: contract.putConflict,
       needs: 'change:organisation',
       node: officeOf(assessment),
@@ -194,13 +215,13 @@ export async function declare(
   if ((await ctx.find(sql`${insert('assessments.conflict', row)} on conflict do nothing returning 1`)) === undefined) return []
   ctx.happened('assessments.conflict.declared', officeOf(assessment), assessmentId, { person: null })
   const title = { zh: `${expert.name}回避${unit.unitName}`, en: `${expert.name} stands aside from ${unit.unitName}` }
-  const said: Sentence[] = []
+  const said: LocalizedText[] = []
   if (sits(unit, accountId)) {
     await vacate(ctx, services, assessment, unit, accountId)
     if (dropsMarks) said.push({ zh: `${expert.name}给的分不再计入。`, en: `The score of ${expert.name} counts no more.` })
     said.push(...(await fillSeats(ctx, assessment, [unit])))
     if (unit.startsAt !== null)
-      await tell(ctx, await peopleOfUnit(ctx, unitId), {
+      await notifyAll(ctx, await peopleOfUnit(ctx, unitId), {
         kind: 'assessments.recusal',
         title,
         body: { zh: '这位专家不参加你们的考核，已经给的分不计入。', en: 'This expert does not assess you, and nothing they gave counts.' },
@@ -220,7 +241,7 @@ export async function answer(
   assessment: Assessment,
   accountId: string,
   { takesPart, away, fields }: BodyOf<typeof contract.putExpert>,
-): Promise<Sentence[]> {
+): Promise<LocalizedText[]> {
   const expert = await expertIn(ctx, assessment, accountId)
   const { county, id: assessmentId } = assessment
   const state = takesPart === undefined ? expert.state : takesPart ? 'ACCEPTED' : 'LEFT'

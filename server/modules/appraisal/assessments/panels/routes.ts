@@ -1,7 +1,7 @@
 import type { ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/appraisal/panels'
 import { fileName, handlePaper } from '#modules/portal/papers'
-import { type Context, done, handle, type Handled, type Node, type Services } from '#platform'
+import { type Context, done, handle, type RouteHandler, type Node, type Services } from '#platform'
 import { type Assessment, getAssessment } from '../read.ts'
 import { announce } from './announce.ts'
 import { callTo, deskOf } from './desk.ts'
@@ -45,7 +45,7 @@ async function panelsOf(ctx: Context, assessment: Assessment): Promise<ReturnsOf
 /** A draw or a schedule that cannot be had may take a core for a moment. */
 const solving = { atOnce: 2, mostWaiting: 20 }
 
-export const panelRoutes = (services: Services): Handled[] => [
+export const panelRoutes = (services: Services): RouteHandler[] => [
   handle(contract.getPanels, async (ctx, call) => panelsOf(ctx, await read(ctx, call))),
   handle(contract.listExpertEntries, async (ctx, call) => ({ items: await listEntries(ctx, await read(ctx, call)) })),
   handle(contract.inviteExperts, async (ctx, call) => done(invite(ctx, services, await held(ctx, call), call.body))),

@@ -1,6 +1,6 @@
 /** What waits for the office, for an expert and for a unit, up to the day of the sessions. */
 import { holds } from '#contract/roles'
-import type { Context, Post, Sentence, Task } from '#platform'
+import type { Context, Post, LocalizedText, Task } from '#platform'
 import { clockOf, dayOf } from '#rules'
 import { type Assessment, listHeld } from '../read.ts'
 import { appointedTo, cannotCome, invitedTo } from './mine.ts'
@@ -9,7 +9,7 @@ import { diary } from './pool.ts'
 import { vacanciesOf } from './recusal.ts'
 import { type Appointed, appointmentOf, inTime, isAhead, momentInWords, sits } from './units.ts'
 
-type Said = [what: string, href: string, title: Sentence, note: Sentence, act: Sentence]
+type Said = [what: string, href: string, title: LocalizedText, note: LocalizedText, act: LocalizedText]
 
 async function ofOffice(ctx: Context, assessment: Assessment): Promise<Said[]> {
   const [standing, vacancies] = await Promise.all([standingOf(ctx, assessment), vacanciesOf(ctx, assessment)])

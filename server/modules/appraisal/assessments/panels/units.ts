@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { Appointment, Away } from '#contract/appraisal/panels'
 import { holds, type Permission, roleNames } from '#contract/roles'
 import { type Context, holdersOf, type RawBuilder, sql } from '#platform'
-import { clockOf, dayInWords, dayOf, type Sentence } from '#rules'
+import { clockOf, formatDay, dayOf, type LocalizedText } from '#rules'
 import { type Assessment, isVoid, type Session } from '../read.ts'
 import { of } from './pool.ts'
 
@@ -55,8 +55,8 @@ export const inTime = (units: readonly Unit[]): Appointed[] =>
   units.flatMap(appointmentOf).toSorted((a, b) => a.start.localeCompare(b.start) || a.room - b.room)
 
 /** 12月28日 10:45, in Asia/Shanghai. */
-export function momentInWords(moment: string): Sentence {
-  const { zh, en } = dayInWords(dayOf(new Date(moment)))
+export function momentInWords(moment: string): LocalizedText {
+  const { zh, en } = formatDay(dayOf(new Date(moment)))
   return { zh: `${zh} ${clockOf(moment)}`, en: `${en}, ${clockOf(moment)}` }
 }
 

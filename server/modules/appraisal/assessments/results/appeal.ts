@@ -1,9 +1,9 @@
 /** 考核申诉 (procedures/membership/assessmentAppeal.ts): who may appeal until when, who is kept from deciding, and the finding that follows when it is upheld. */
-import type { Consequences, Whole } from '#modules/core/cases'
+import type { StepHooks, CaseDetail } from '#modules/core/cases'
 import { Appealed } from '#contract/appraisal/results'
-import { cannot, type Context, DomainError, insert, isOneOf, type RawBuilder, sql, wrong } from '#platform'
+import { domainError, type Context, DomainError, insert, isOneOf, type RawBuilder, sql, validationError } from '#platform'
 import { type Answers, dueHere, stateOf } from '#procedures'
-import { dated, inPoints, type ToldLine, valueFor } from '#rules'
+import { dated, formatPoints, type ToldLine, valueFor } from '#rules'
 import { addFinding, belongsTo, findingsOf } from '../findings.ts'
 import type { Sitting } from '../sessions/lifecycle.ts'
 import { chosenOffice, lineInWords } from './rectification.ts'
@@ -12,7 +12,7 @@ import { assessmentOf, getAssessed, seatsOf, type Session } from '../read.ts'
 import { appealEnds, appealsOf, resultStanding, versionsOf } from './result.ts'
 import { changedMeanwhile } from './feedback.ts'
 
-const amiss = (zh: string, en: string) => wrong('INVALID', 'body.answers.about', zh, en)
+const amiss = (zh: string, en: string) => validationError('INVALID', 'body.answers.about', zh, en)
 
 /** SQL: did the account `a` sit in the panel, tell a version or make a finding, or does it belong to the unit? */
 async function hadHand(ctx: Context, session: Session): Promise<RawBuilder<boolean>> {
@@ -34,7 +34,7 @@ const lineOf = async (ctx: Context, session: Session, code: string): Promise<Tol
   (await versionsOf(ctx, session))[0]?.feedback.lines.find((line) => line.code === code)
 
 /** What an appeal is about; its session is held. */
-async function aboutOf(ctx: Context, { life }: Pick<Whole, 'life'>) {
+async function aboutOf(ctx: Context, { life }: Pick<CaseDetail, 'life'>) {
   const about = Appealed.parse(life.answers['about'])
   const session = await ctx.get(sql<Session>`select * from assessments.session where id = ${about.sessionId} for no key update`)
   return { ...about, session, assessment: await assessmentOf(ctx, session) }
@@ -45,18 +45,18 @@ function corrected(line: ToldLine, said: Answers): number {
   if (line.kind === 'VETO') return 0
   const asked = Number(said['corrected']) * 100
   const [points, told] = [Math.round(asked), Math.abs(line.points ?? 0)]
-  const refusal = (zh: string, en: string) => wrong('INVALID', 'body.answers.corrected', zh, en)
+  const refusal = (zh: string, en: string) => validationError('INVALID', 'body.answers.corrected', zh, en)
   if (Math.abs(asked - points) > 1e-6) throw refusal('最多两位小数。', 'Two decimals at most.')
   if (line.kind === 'DEDUCTION' && points >= told)
-    throw refusal(`原来扣${inPoints(told)}分，申诉成立的要比这少。`, `It took ${inPoints(told)}; upheld, it takes less.`)
+    throw refusal(`原来扣${formatPoints(told)}分，申诉成立的要比这少。`, `It took ${formatPoints(told)}; upheld, it takes less.`)
   if (line.kind !== 'DEDUCTION' && (points <= told || points > line.weight)) {
-    const [was, most] = [inPoints(told), inPoints(line.weight)]
+    const [was, most] = [formatPoints(told), formatPoints(line.weight)]
     throw refusal(`原来得${was}分，申诉成立的要比这多，最多${most}分。`, `It gave ${was}; upheld, it gives more, and ${most} at most.`)
   }
   return valueFor(line, points)
 }
 
-export const ofAppeals: Partial<Consequences> = {
+export const ofAppeals: Partial<StepHooks> = {
   // It begins at a line of the result.
   isOffered: () => Promise.resolve(false),
   async opens(ctx, _services, { organisation }, said) {
@@ -69,7 +69,7 @@ export const ofAppeals: Partial<Consequences> = {
     if (toldOn === null || number !== about.number) throw changedMeanwhile()
     if (appealUntil === null) {
       const { zh, en } = dated(appealEnds(session, toldOn))
-      throw cannot(
+      throw domainError(
         'WRONG_STATE',
         `不能再申诉了：申诉期到${zh}为止，表示没有异议后提前结束。`,
         `No appeal can be made any more: the time ran until ${en}, or until the unit had no objection.`,
@@ -97,7 +97,7 @@ export const ofAppeals: Partial<Consequences> = {
       (await ctx.find(sql`select from platform.account a where a.id = ${ctx.account.id} and ${await hadHand(ctx, session)}`)) === undefined
     )
       return {}
-    throw cannot(
+    throw domainError(
       'SAME_PERSON',
       '参加过评分、认定或反馈的人，和本单位的人，不能复核这件申诉，须由另一个人办理；到期没有人办的，转给上级。',
       'Nobody decides an appeal who scored, found or told the result, or belongs to the unit. Another person does; when the time is over, the superior.',

@@ -4,7 +4,7 @@ import { buffer } from 'node:stream/consumers'
 import { ZipFile } from 'yazl'
 import { bands } from '#contract/appraisal/assessments'
 import { fileName, workbook } from '#modules/portal/papers'
-import { cannot, type Context, outsideTransactions, type Services, sql } from '#platform'
+import { domainError, type Context, assertNoTransaction, type Services, sql } from '#platform'
 import { refuseOwnUnit } from '../findings.ts'
 import { letterName, writeLetter } from './letter.ts'
 import type { Sitting } from '../sessions/lifecycle.ts'
@@ -96,7 +96,7 @@ const overview = (title: string, units: readonly Unit[]) =>
   )
 
 function signed(files: ReadonlyMap<string, Buffer>, { secrets }: Services, mtime: Date): Promise<Buffer> {
-  outsideTransactions('an archive')
+  assertNoTransaction('an archive')
   const all = [...files].toSorted(([a], [b]) => (a < b ? -1 : 1))
   const sums = Buffer.from(all.map(([path, content]) => `${createHash('sha256').update(content).digest('hex')}  ${path}\n`).join(''))
   const { signature, publicKey } = secrets.sign(sums)
@@ -111,7 +111,7 @@ function signed(files: ReadonlyMap<string, Buffer>, { secrets }: Services, mtime
 /** Not before it is closed: until then marks and the seed of the draw are not everybody's in the office to read. @returns what writes it */
 export async function readArchive(ctx: Context, services: Services, assessment: Assessment) {
   if (assessment.state !== 'CLOSED')
-    throw cannot('WRONG_STATE', '考核结束以后才能打包。', 'The archive is made once the assessment is closed.')
+    throw domainError('WRONG_STATE', '考核结束以后才能打包。', 'The archive is made once the assessment is closed.')
   const files = await rowsOf(ctx, assessment)
   const units: Unit[] = []
   for (const session of await sessionsOf(ctx, assessment)) {

@@ -1,6 +1,6 @@
 /** Closing an assessment: no result changes any more, and its experts' posts end. */
 import { resultStates } from '#contract/appraisal/results'
-import { cannot, type Context, type Sentence, type Services, sql, update } from '#platform'
+import { domainError, type Context, type LocalizedText, type Services, sql, update } from '#platform'
 import { dismissExperts } from '../panels/pool.ts'
 import { type Assessment, officeOf, sessionsOf } from '../read.ts'
 import { type Standing, standingsOf } from './result.ts'
@@ -10,7 +10,7 @@ export async function obstacleTo(
   ctx: Context,
   { county, id, state }: Assessment,
   standings: readonly Standing[],
-): Promise<Sentence | null> {
+): Promise<LocalizedText | null> {
   if (state === 'CLOSED') return null
   if (state !== 'BEGUN') return { zh: '考核还没有开始。', en: 'The assessment has not begun.' }
   const open = standings.filter((each) => each.state !== 'FINAL')
@@ -35,7 +35,7 @@ export async function close(ctx: Context, services: Services, assessment: Assess
   if (state === 'CLOSED') return
   await ctx.query(sql`select from assessments.session where county = ${county} and assessment_id = ${id} order by id for no key update`)
   const obstacle = await obstacleTo(ctx, assessment, await standingsOf(ctx, assessment, await sessionsOf(ctx, assessment)))
-  if (obstacle !== null) throw cannot('WRONG_STATE', obstacle.zh, obstacle.en)
+  if (obstacle !== null) throw domainError('WRONG_STATE', obstacle.zh, obstacle.en)
   await ctx.query(update('assessments.assessment', { county, id }, { state: 'CLOSED' }))
   await dismissExperts(ctx, services, assessment)
   ctx.happened('assessments.assessment.closed', officeOf(assessment), id)

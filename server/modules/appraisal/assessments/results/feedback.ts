@@ -3,8 +3,8 @@ import type { z } from 'zod'
 import { bands } from '#contract/appraisal/assessments'
 import type { BodyOf } from '#contract/operation'
 import type { Feedback, tellResult } from '#contract/appraisal/results'
-import { cannot, type Context, holdersOf, insert, type Sentence, type Services, tell, wrong } from '#platform'
-import { dayInWords, dayOf, differences, explain, type Finding, proposedWords, type ToldLine } from '#rules'
+import { domainError, type Context, holdersOf, insert, type LocalizedText, type Services, notifyAll, validationError } from '#platform'
+import { formatDay, dayOf, differences, explain, type Finding, proposedWords, type ToldLine } from '#rules'
 import { findingsOf, mustBeUnderWay, refuseOwnUnit } from '../findings.ts'
 import type { Sitting } from '../sessions/lifecycle.ts'
 import { followMending } from './rectification.ts'
@@ -14,7 +14,7 @@ import { appealEnds, isToTell, resultStanding, type RestsOn, type Standing, vers
 type Draft = z.output<typeof Feedback>
 
 /** Who stood aside is not said: the unit could tell their marks from the difference. */
-function causesOf(then: RestsOn, now: RestsOn, findings: readonly Finding[], lines: readonly ToldLine[]): Sentence[] {
+function causesOf(then: RestsOn, now: RestsOn, findings: readonly Finding[], lines: readonly ToldLine[]): LocalizedText[] {
   const panel =
     now.recusals > then.recusals
       ? [
@@ -66,7 +66,7 @@ type Written = Omit<BodyOf<typeof tellResult>, 'seen'>
 function withWords(draft: Draft, { toMend, strengths, help }: Written): Draft {
   const whole = toMend.find((code) => !draft.lines.some((line) => line.code === code && line.isShort && line.kind !== 'BONUS'))
   if (whole !== undefined)
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.toMend',
       `指标 ${whole} 没有失分，不用整改。`,
@@ -86,13 +86,13 @@ export async function tellUnit(ctx: Context, services: Services, sitting: Sittin
   const { county, id, path, unitName } = session
   const standing = await resultStanding(ctx, sitting)
   if (standing.state === 'UNSETTLED' || standing.state === 'REOPENED')
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       `${unitName}的评分还没有定，定了才能反馈。`,
       `The scores of ${unitName} are not settled; it is told after that.`,
     )
   if (standing.seen !== seen)
-    throw cannot(
+    throw domainError(
       'STALE_VERSION',
       `${unitName}的结果刚有变化，请重新看一遍再反馈。`,
       `The result of ${unitName} has just changed; read it again.`,
@@ -101,7 +101,7 @@ export async function tellUnit(ctx: Context, services: Services, sitting: Sittin
   mustBeUnderWay(assessment)
   const draft = await draftOf(ctx, sitting, standing)
   if (draft === null)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       `${unitName}的评分不够，或没有可以计分的指标。`,
       `${unitName} has too few scores, or no indicator that counts.`,
@@ -113,8 +113,8 @@ export async function tellUnit(ctx: Context, services: Services, sitting: Sittin
   await ctx.query(insert('assessments.result', { county, sessionId: id, number, path, feedback, restsOn: standing.restsOn, ...by }))
   await followMending(ctx, services, sitting, feedback.lines)
   ctx.happened('assessments.result.told', officeOf(assessment), id, { data: { number } })
-  const until = dayInWords(appealEnds(session, dayOf(ctx.now)), dayOf(ctx.now))
-  await tell(ctx, await holdersOf(ctx, session.unitId, answering), {
+  const until = formatDay(appealEnds(session, dayOf(ctx.now)), dayOf(ctx.now))
+  await notifyAll(ctx, await holdersOf(ctx, session.unitId, answering), {
     kind: 'assessments.told',
     title:
       number === 1
@@ -138,7 +138,7 @@ export async function accept(ctx: Context, sitting: Sitting, number: number): Pr
   if (standing.number !== number) throw changedMeanwhile()
   if (standing.state === 'FINAL') return
   if (standing.state !== 'TOLD')
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '这个结果正在复核或重新评定，请等它定下来。',
       'This result is being looked at again; wait until that is done.',
@@ -148,4 +148,4 @@ export async function accept(ctx: Context, sitting: Sitting, number: number): Pr
 }
 
 export const changedMeanwhile = () =>
-  cannot('STALE_VERSION', '这不是最新反馈的结果，请重新打开再看。', 'This is not the result that was told last; open it again.')
+  domainError('STALE_VERSION', '这不是最新反馈的结果，请重新打开再看。', 'This is not the result that was told last; open it again.')

@@ -1,7 +1,7 @@
 /** 反馈意见书: one version of a result on A4. The same version is the same file. */
 import { bands, indicatorKinds } from '#contract/appraisal/assessments'
-import { centred, dayInWords, fileName, fonts, Sheet, small } from '#modules/portal/papers'
-import { dayOf, inPoints, type ToldLine } from '#rules'
+import { centred, formatDay, fileName, fonts, PdfDocument, small } from '#modules/portal/papers'
+import { dayOf, formatPoints, type ToldLine } from '#rules'
 import type { Sitting } from '../sessions/lifecycle.ts'
 import { lineInWords } from './rectification.ts'
 import { appealEnds, type Told } from './result.ts'
@@ -15,8 +15,8 @@ const tableBegins = 300
 function rowOf(line: ToldLine) {
   const { code, name, kind, weight, points, byAppeal } = line
   const most =
-    kind === 'RECORDS' || kind === 'RUBRIC' ? inPoints(weight) : indicatorKinds.words[kind].zh.replace('一票', '').replace('项', '')
-  const given = points === null || kind === 'VETO' ? '—' : inPoints(points)
+    kind === 'RECORDS' || kind === 'RUBRIC' ? formatPoints(weight) : indicatorKinds.words[kind].zh.replace('一票', '').replace('项', '')
+  const given = points === null || kind === 'VETO' ? '—' : formatPoints(points)
   return [{ text: `${code} ${name}` }, centred(most), centred(given), { text: `${byAppeal ? '经申诉更正：' : ''}${lineInWords(line).zh}` }]
 }
 
@@ -24,17 +24,19 @@ export async function writeLetter({ session, assessment }: Sitting, { feedback, 
   const at = new Date(toldAt)
   const { number, lines, total, band, sentence, strengths, help, causes, changes } = feedback
   const { title, organisationName, scheme } = assessment
-  const sheet = new Sheet(await fonts(), { title: `${title}反馈意见书`, foot: `${session.unitName}　第${number}版`, at })
+  const sheet = new PdfDocument(await fonts(), { title: `${title}反馈意见书`, foot: `${session.unitName}　第${number}版`, at })
   const numerals = ['一', '二', '三', '四']
   const part = (heading: string, paragraphs: readonly string[]) => {
     const said = paragraphs.filter((each) => each.trim() !== '')
     if (said.length > 0) sheet.heading(`${numerals.shift()}、${heading}`, small)
     for (const each of said) sheet.paragraph(each, small)
   }
-  const edges = (['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).map((each) => `${inPoints(scheme.bands[each])}分起为${bands.words[each].zh}`)
+  const edges = (['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).map(
+    (each) => `${formatPoints(scheme.bands[each])}分起为${bands.words[each].zh}`,
+  )
   sheet.title(title, '反馈意见书')
   sheet.paragraph(`${session.unitName}：`, small, 0)
-  sheet.paragraph(`你单位的考核等次为“${bands.words[band].zh}”，总分${inPoints(total)}分（${edges.join('，')}）。`, small)
+  sheet.paragraph(`你单位的考核等次为“${bands.words[band].zh}”，总分${formatPoints(total)}分（${edges.join('，')}）。`, small)
   part(
     `本版（第${number}版）更正了什么`,
     [...causes, ...changes].map(({ zh }) => zh),
@@ -47,9 +49,9 @@ export async function writeLetter({ session, assessment }: Sitting, { feedback, 
   }
   part('整改事项', [toMend(true, '以后的记录会显示，不用报告'), toMend(false, '改好后在平台上写一两句话')])
   sheet.gap(8)
-  const until = dayInWords(appealEnds(session, dayOf(at)))
+  const until = formatDay(appealEnds(session, dayOf(at)))
   sheet.paragraph(`逐项得分见附表。对哪一项有异议，可在${until}前在平台上申诉，由没有参加评分、认定和反馈的人复核。考核不排名次。`, small)
-  sheet.closing(organisationName, dayInWords(dayOf(at)))
+  sheet.closing(organisationName, formatDay(dayOf(at)))
   sheet.gap(20)
   sheet.keep(tableBegins)
   sheet.heading('附表：逐项得分', small)

@@ -5,11 +5,11 @@
 import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
 import { findPlaces } from '#modules/directory/agencies'
-import { type Consequences, moveByItself, openWithPast, readWhole } from '#modules/core/cases'
+import { type StepHooks, moveByItself, openWithPast, readCaseDetail } from '#modules/core/cases'
 import type { Mending } from '#contract/appraisal/results'
-import { cannot, type Context, insert, type Sentence, type Services, sql } from '#platform'
+import { domainError, type Context, insert, type LocalizedText, type Services, sql } from '#platform'
 import { type Chosen, stateOf } from '#procedures'
-import { dayOf, inPoints, isMet, type ToldLine } from '#rules'
+import { dayOf, formatPoints, isMet, type ToldLine } from '#rules'
 import { refuseOwnUnit } from '../findings.ts'
 import type { Sitting } from '../sessions/lifecycle.ts'
 import { measure } from '../measure.ts'
@@ -23,7 +23,7 @@ const casesOf = (ctx: Context, { county, id }: Session) =>
     select id, code, state, done from assessments.mending where county = ${county} and session_id = ${id} and state <> 'DROPPED'`)
 
 /** A line in one sentence: its sum, and what was said with it. */
-export function lineInWords({ sentence, reached, reason }: ToldLine): Sentence {
+export function lineInWords({ sentence, reached, reason }: ToldLine): LocalizedText {
   const said = reason ?? reached
   return said === null ? sentence : { zh: `${sentence.zh}。${said}`, en: `${sentence.en}. ${said}` }
 }
@@ -40,7 +40,7 @@ export async function followMending(ctx: Context, services: Services, { session,
   const wanted = lines.filter(({ toMend, fromRecords }) => toMend && !fromRecords)
   const there = await casesOf(ctx, session)
   for (const { id } of there.filter(({ code }) => !wanted.some((line) => line.code === code)))
-    await moveByItself(ctx, services, await readWhole(ctx, services, sql`k.id = ${id}`, true), 'drop')
+    await moveByItself(ctx, services, await readCaseDetail(ctx, services, sql`k.id = ${id}`, true), 'drop')
   const [organisation = null] = await findPlaces(ctx, [session.unitId])
   for (const line of wanted.filter(({ code }) => !there.some((one) => one.code === code))) {
     const { county, id: sessionId, path } = session
@@ -53,11 +53,11 @@ export async function followMending(ctx: Context, services: Services, { session,
   }
 }
 
-export const ofMending: Partial<Consequences> = {
+export const ofMending: Partial<StepHooks> = {
   isOffered: () => Promise.resolve(false),
   opens: () =>
     Promise.reject(
-      cannot('NOT_ALLOWED', '整改事项随考核结果一起反馈，不单独写。', 'This is told with a result, and not written by itself.'),
+      domainError('NOT_ALLOWED', '整改事项随考核结果一起反馈，不单独写。', 'This is told with a result, and not written by itself.'),
     ),
   async brings(ctx, { id }, step) {
     if (step !== 'verify' && step !== 'sendBack') return {}
@@ -71,12 +71,12 @@ export const ofMending: Partial<Consequences> = {
   },
 }
 
-function shownBy(year: number, { kind }: ToldLine, found: number | null): Sentence {
+function shownBy(year: number, { kind }: ToldLine, found: number | null): LocalizedText {
   const [zh, en] =
     found === null
       ? ['还看不出来', 'nothing yet']
       : kind === 'RECORDS'
-        ? [`做到了${inPoints(found)}%`, `${inPoints(found)}% is met`]
+        ? [`做到了${formatPoints(found)}%`, `${formatPoints(found)}% is met`]
         : found > 0
           ? ['仍有这个问题', 'it is still so']
           : ['没有这个问题', 'it is no longer so']

@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import * as contract from '#contract/appraisal/results'
 import { handlePaper } from '#modules/portal/papers'
-import { cannot, type Context, DomainError, done, handle, type Handled, type Services } from '#platform'
+import { domainError, type Context, DomainError, done, handle, type RouteHandler, type Services } from '#platform'
 import { dayOf } from '#rules'
 import { readArchive } from './archive.ts'
 import { close, obstacleTo } from './closing.ts'
@@ -33,7 +33,7 @@ async function present(ctx: Context, sitting: Sitting, { state, appealUntil }: S
 async function letterOf(ctx: Context, sitting: Sitting, number?: number) {
   const told = (await versionsOf(ctx, sitting.session)).find(({ feedback }) => feedback.number === (number ?? feedback.number))
   if (told === undefined)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '这一版结果还没有反馈，反馈后才有意见书。',
       'This version has not been told; the letter is there once it is.',
@@ -41,7 +41,7 @@ async function letterOf(ctx: Context, sitting: Sitting, number?: number) {
   return async () => ({ content: await writeLetter(sitting, told), name: letterName(sitting, told) })
 }
 
-export const resultRoutes = (services: Services): Handled[] => [
+export const resultRoutes = (services: Services): RouteHandler[] => [
   handle(contract.listResults, async (ctx, { node, params }) => {
     const assessment = await getAssessment(ctx, node, params.assessmentId)
     const standings = await standingsOf(ctx, assessment, await sessionsOf(ctx, assessment))

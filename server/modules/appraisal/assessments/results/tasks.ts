@@ -1,11 +1,11 @@
 /** What waits after scores are settled. Appeals and what is put right are cases, and stand on 今天 as all cases do. */
 import { holds } from '#contract/roles'
-import { type Context, type Sentence, sql, type Task } from '#platform'
+import { type Context, type LocalizedText, sql, type Task } from '#platform'
 import { obstacleTo } from './closing.ts'
 import { assessmentOf, listHeld, type Session, sessionsOf } from '../read.ts'
 import { resultStanding, type Standing, standingsOf } from './result.ts'
 
-function unitsIn(standings: readonly Standing[]): Sentence {
+function unitsIn(standings: readonly Standing[]): LocalizedText {
   const few = standings.slice(0, 2).map(({ session }) => session.unitName)
   return standings.length > few.length
     ? { zh: `${few.join('、')}等${standings.length}个单位`, en: `${few.join(', ')} and others, ${standings.length} in all` }
@@ -16,7 +16,7 @@ async function ofOffice(ctx: Context): Promise<Task[]> {
   const tasks: Task[] = []
   for (const assessment of (await listHeld(ctx, ctx.post.node)).filter(({ state }) => state === 'BEGUN')) {
     const standings = await standingsOf(ctx, assessment, await sessionsOf(ctx, assessment))
-    const add = (what: string, title: Sentence, note: Sentence, act: Sentence, [only, other]: readonly Standing[] = []) =>
+    const add = (what: string, title: LocalizedText, note: LocalizedText, act: LocalizedText, [only, other]: readonly Standing[] = []) =>
       tasks.push({
         key: `assessments ${what} ${assessment.id}`,
         kind: `assessments.${what}`,

@@ -3,21 +3,21 @@ import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import * as contract from '#contract/appraisal/schemes'
 import {
-  cannot,
+  domainError,
   type Context,
   DomainError,
   holdersOf,
   insert,
   type Node,
   type Notice,
-  sentAgain,
+  checkIdempotency,
   sql,
-  takeBack,
+  retractNotifications,
   type Task,
-  tell,
+  notifyAll,
   update,
 } from '#platform'
-import { addWorkingDays, count, dayInWords, dayOf } from '#rules'
+import { addWorkingDays, count, formatDay, dayOf } from '#rules'
 import { answering, type Assessment, getAssessed, getAssessment } from '../read.ts'
 import { commentsOf, periodOf, unitsOf, workOn } from './progress.ts'
 
@@ -35,7 +35,7 @@ export async function tellUnits(
   for (const { id, sessionId, name } of await unitsOf(ctx, assessment)) {
     if (only !== undefined && only !== sessionId) continue
     const because = { zh: `${name}由${organisationName}考核。`, en: `${name} is assessed by ${organisationName}.` }
-    await tell(ctx, await holdersOf(ctx, id, answering), {
+    await notifyAll(ctx, await holdersOf(ctx, id, answering), {
       ...notice,
       because,
       href: `/assessed/${sessionId}`,
@@ -49,7 +49,7 @@ const askedOnce = (consulted: number | null) => `assessments.toComment:${consult
 /** Nobody is asked for comments any more. */
 export async function stopAsking(ctx: Context, assessment: Assessment): Promise<void> {
   const [{ consulted }, units] = await Promise.all([periodOf(ctx, assessment), unitsOf(ctx, assessment)])
-  await takeBack(
+  await retractNotifications(
     ctx,
     units.map(({ sessionId }) => `${askedOnce(consulted)}:${sessionId}`),
   )
@@ -60,7 +60,7 @@ export async function askForComments(ctx: Context, assessment: Assessment, editi
   const { county, id, title } = assessment
   const today = dayOf(ctx.now)
   const commentsUntil = addWorkingDays(today, count('ASSESS-COMMENTS', 'workingDays', { on: today, at: county }), county)
-  const until = dayInWords(commentsUntil, today)
+  const until = formatDay(commentsUntil, today)
   await stopAsking(ctx, assessment)
   await ctx.query(update('assessments.assessment', { county, id }, { state: 'CONSULTING', commentsUntil, consulted: edition }))
   await tellUnits(ctx, assessment, {
@@ -94,17 +94,17 @@ export async function comment(ctx: Context, unit: Node, sessionId: string, { id,
       text: string | null
     }>`select session_id, text from assessments.comment where county = ${county} and id = ${id}`,
   )
-  if (sentAgain(before, { sessionId }, { text }) !== undefined) return
+  if (checkIdempotency(before, { sessionId }, { text }) !== undefined) return
   const [{ until, hasSpoken, items }, { consulted }] = await Promise.all([ownComments(ctx, unit, sessionId), periodOf(ctx, assessment)])
   if (until === null)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '征求意见已经结束。对考核结果有异议的，到时可以申诉。',
       'The period for comments is over. The result can be appealed against.',
     )
   if (text === null && hasSpoken) return
   if (items.length >= mostComments)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       `已经提了${mostComments}条，其余的请直接联系考核单位。`,
       `That makes ${mostComments}; for more, speak to those who assess.`,
@@ -113,7 +113,7 @@ export async function comment(ctx: Context, unit: Node, sessionId: string, { id,
   // Another unit's comment of this id cannot be seen from here.
   if ((await ctx.find(sql`${insert('assessments.comment', row)} on conflict do nothing returning id`)) === undefined)
     throw new DomainError('ID_TAKEN')
-  await takeBack(ctx, [`${askedOnce(consulted)}:${sessionId}`])
+  await retractNotifications(ctx, [`${askedOnce(consulted)}:${sessionId}`])
   ctx.happened('assessments.comment.made', unit, sessionId)
 }
 
@@ -126,7 +126,7 @@ export async function answerComment(ctx: Context, office: Node, assessmentId: st
     select c.session_id, c.answer from assessments.comment c join assessments.session s on s.county = c.county and s.id = c.session_id
     where c.county = ${county} and c.id = ${commentId} and s.assessment_id = ${assessmentId} and c.text is not null`)
   if (before.answer === answer) return
-  if (before.answer !== null) throw cannot('WRONG_STATE', '这条意见已经答复过了。', 'This comment has its answer already.')
+  if (before.answer !== null) throw domainError('WRONG_STATE', '这条意见已经答复过了。', 'This comment has its answer already.')
   await ctx.query(
     sql`update assessments.comment set answer = ${answer}, answered_by = ${ctx.account.name} where county = ${county} and id = ${commentId}`,
   )

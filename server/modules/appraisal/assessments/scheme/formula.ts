@@ -4,13 +4,13 @@
  */
 import { Environment, ParseError } from '@marcbachmann/cel-js'
 import { type Fact, facts, isFact } from '#contract/appraisal/facts'
-import type { Sentence } from '#rules'
+import type { LocalizedText } from '#rules'
 
 export type Figures = Readonly<Partial<Record<Fact, number>>>
 
 /** What is wrong, and the characters it speaks of. */
 export class Mistake extends Error {
-  readonly says: Sentence
+  readonly says: LocalizedText
   readonly from: number
   readonly to: number
 

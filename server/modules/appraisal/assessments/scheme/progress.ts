@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { SchemeComment, SchemeWork, Simulation } from '#contract/appraisal/schemes'
 import { directlyBelow } from '#modules/directory/organisations'
 import { type Context, type RawBuilder, sql } from '#platform'
-import { dayInWords, dayOf, type Sentence } from '#rules'
+import { formatDay, dayOf, type LocalizedText } from '#rules'
 import { meterOf } from './burden.ts'
 import { type Fault, faultInWords, faultsOf } from './validate.ts'
 import { type Assessment, present } from '../read.ts'
@@ -61,7 +61,7 @@ function nextOf({ assessment, faults, simulation, comments, commentsUntil, units
       `还有${open}条意见没有答复，答复后才能发布。`,
       `Comments without an answer: ${open}. Answer them before publishing.`,
     )
-  const [silent, until] = [units.filter(({ isChosen, hasSpoken }) => isChosen && !hasSpoken).length, dayInWords(commentsUntil, today)]
+  const [silent, until] = [units.filter(({ isChosen, hasSpoken }) => isChosen && !hasSpoken).length, formatDay(commentsUntil, today)]
   return silent > 0 && today <= commentsUntil
     ? step(
         'WAIT',
@@ -74,7 +74,7 @@ function nextOf({ assessment, faults, simulation, comments, commentsUntil, units
 export async function workOn(ctx: Context, assessment: Assessment): Promise<Work> {
   const { county, id, organisationId, scheme, state } = assessment
   const [editions, { commentsUntil }, chosen, offered, comments] = await Promise.all([
-    ctx.query(sql<Work['editions'][number] & { changes: Sentence[]; simulation: z.output<typeof Simulation> | null }>`
+    ctx.query(sql<Work['editions'][number] & { changes: LocalizedText[]; simulation: z.output<typeof Simulation> | null }>`
       select number, by_name, at, changes, published_at is not null as is_published, case when number = max(number) over () then simulation end as simulation
       from assessments.edition where county = ${county} and assessment_id = ${id} order by number desc`),
     periodOf(ctx, assessment),

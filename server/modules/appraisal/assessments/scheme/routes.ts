@@ -1,6 +1,6 @@
 import type { ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/appraisal/schemes'
-import { DomainError, done, handle, type Handled, sql, wrong } from '#platform'
+import { DomainError, done, handle, type RouteHandler, sql, validationError } from '#platform'
 import { meterOf } from './burden.ts'
 import { answerComment, comment, ownComments } from './comments.ts'
 import { faultsOf } from './validate.ts'
@@ -9,7 +9,7 @@ import { getAssessed, getAssessment, getSession } from '../read.ts'
 import { consult, draft, publish, saveScheme, simulate } from './scheme.ts'
 import { workOn } from './progress.ts'
 
-export const schemeRoutes = (): Handled[] => [
+export const schemeRoutes = (): RouteHandler[] => [
   handle(contract.draftAssessment, (ctx, { node, params, body }) => draft(ctx, node, params.assessmentId, body)),
   handle(contract.getScheme, async (ctx, { node, params }) => workOn(ctx, await getAssessment(ctx, node, params.assessmentId))),
   handle(contract.putScheme, (ctx, { node, params, body }) => saveScheme(ctx, node, params.assessmentId, body)),
@@ -22,7 +22,7 @@ export const schemeRoutes = (): Handled[] => [
     const edition = await ctx.find(sql<ReturnsOf<typeof contract.getSchemeEdition>>`
       select title, scheme from assessments.edition where county = ${county} and assessment_id = ${id} and number = ${query.number}`)
     if (edition === undefined)
-      throw wrong('INVALID', 'query.number', `方案没有第${query.number}版。`, `The scheme has no version ${query.number}.`)
+      throw validationError('INVALID', 'query.number', `方案没有第${query.number}版。`, `The scheme has no version ${query.number}.`)
     return edition
   }),
   handle(contract.simulateScheme, (ctx, { node, params, body }) => simulate(ctx, node, params.assessmentId, body.edition)),

@@ -14,10 +14,10 @@ import { listNotifications } from '#contract/portal/notifications'
 import { putChange } from '#contract/directory/organisations'
 import * as contract from '#contract/appraisal/schemes'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type OpenTestHouse, openTestHouse, type Person, type Planted } from '#test-app'
-import { inNameOf, setClock, sql, transact } from '#platform'
+import { type TestApp, createTestApp, type Person, type TestOrganisation } from '#test-app'
+import { onBehalfOf, setClock, sql, transact } from '#platform'
 import { addDays, dayOf } from '#rules'
-import { agreed } from '../../../../test/approvals.ts'
+import { withApproval } from '../../../../test/approvals.ts'
 import { assess, collect, nameClerks } from '../../../../test/dues.ts'
 import { holdThemeDay } from '../../../../test/gathering.ts'
 import { addressOfUnit, changed, commentOn, draftScheme, type Of, publishAtOnce } from '../../../../test/scheme.ts'
@@ -92,7 +92,7 @@ describe('nothing is typed twice', () => {
 })
 
 const county = '532530'
-const tree: Planted[] = [
+const tree: TestOrganisation[] = [
   { name: '县委', kind: 'LOCAL_COMMITTEE', above: null, county },
   { name: '甲镇', kind: 'GRASSROOTS_COMMITTEE', above: '县委', county, areaCode: `${county}102000` },
   { name: '乙镇', kind: 'GRASSROOTS_COMMITTEE', above: '县委', county, areaCode: `${county}101000` },
@@ -101,13 +101,13 @@ const tree: Planted[] = [
 ]
 const year = new Date().getFullYear() + 1
 
-let home: OpenTestHouse
+let testApp: TestApp
 let office: Person
 let first: Person
 let second: Person
 let params: Of
 
-const idOf = (name: string) => home.node(name).id
+const idOf = (name: string) => testApp.node(name).id
 const work = () => office.call(contract.getScheme, { params })
 const save = async (...changes: [Parameters<typeof changed>[1]]) =>
   office.call(contract.putScheme, { params, body: changed(await work(), ...changes) })
@@ -117,31 +117,31 @@ const noticesOf = async (who: Person) => (await who.call(listNotifications)).ite
 
 async function on(day: string): Promise<void> {
   setClock(`${day}T10:00:00+08:00`)
-  office = await home.signIn('ORG_DEPARTMENT', '县委', { name: '王海燕' })
-  first = await home.signIn('COMMITTEE_ADMIN', '甲镇')
-  second = await home.signIn('COMMITTEE_ADMIN', '乙镇')
+  office = await testApp.signIn('ORG_DEPARTMENT', '县委', { name: '王海燕' })
+  first = await testApp.signIn('COMMITTEE_ADMIN', '甲镇')
+  second = await testApp.signIn('COMMITTEE_ADMIN', '乙镇')
 }
 
 const themeDayAt = async (name: string) =>
-  holdThemeDay(await home.signIn('RECORDER', name), await home.signIn('BRANCH_SECRETARY', name), home.node(name))
+  holdThemeDay(await testApp.signIn('RECORDER', name), await testApp.signIn('BRANCH_SECRETARY', name), testApp.node(name))
 
 // Both branches come in July and hold its theme day; only 一支部 holds that of August. In September it is merged into 二支部, of the other township.
 beforeAll(async () => {
-  home = await openTestHouse(tree)
+  testApp = await createTestApp(tree)
   await on(`${year}-07-01`)
-  await home.addMembers('一支部', 3)
-  const [branch, [memberId = '']] = [home.node('二支部'), await home.addMembers('二支部', 3)]
+  await testApp.addMembers('一支部', 3)
+  const [branch, [memberId = '']] = [testApp.node('二支部'), await testApp.addMembers('二支部', 3)]
   for (const name of ['一支部', '二支部']) await themeDayAt(name)
-  const clerk = await home.signIn('BRANCH_SECRETARY', branch)
+  const clerk = await testApp.signIn('BRANCH_SECRETARY', branch)
   await nameClerks(clerk, branch)
   await assess(clerk, branch, memberId, { fen: 300_000 })
   await collect(clerk, branch, [memberId])
-  const { name } = await home.inside((ctx) => ctx.get(sql<{ name: string }>`select name from members.member where id = ${memberId}`))
+  const { name } = await testApp.inside((ctx) => ctx.get(sql<{ name: string }>`select name from members.member where id = ${memberId}`))
   const item = (dueOn: string) => ({ year: String(year), problem: '排班晚', measure: '提前', owner: { memberId, name }, dueOn })
   const hand = { who: clerk, at: branch }
   const done = await openAt(hand, 'rectification', item(`${year}-08-01`))
   for (const dueOn of [`${year}-08-01`, `${year}-12-20`]) await openAt(hand, 'rectification', item(dueOn))
-  await stepAt({ who: await home.signIn('RECORDER', branch, { memberId }), at: branch }, done, 'finish', { done: '改了' })
+  await stepAt({ who: await testApp.signIn('RECORDER', branch, { memberId }), at: branch }, done, 'finish', { done: '改了' })
   await stepAt(hand, done, 'verify', { verdict: '属实' })
   await on(`${year}-08-10`)
   await themeDayAt('一支部')
@@ -149,11 +149,11 @@ beforeAll(async () => {
   const change = { kind: 'MERGE', into: branch.id } as const
   const body = { documentNo: '组9号', decidedOn: `${year}-09-10`, effectiveOn: `${year}-09-10`, change }
   const asked = { params: { organisationId: idOf('一支部'), changeId: randomUUID() }, body }
-  await agreed(await home.signIn('ORG_DEPARTMENT', '县委', { name: '王五' }), () => office.call(putChange, asked))
-  await home.catchUp()
+  await withApproval(await testApp.signIn('ORG_DEPARTMENT', '县委', { name: '王五' }), () => office.call(putChange, asked))
+  await testApp.catchUp()
   await on(`${year}-10-20`)
 })
-afterAll(() => home.close())
+afterAll(() => testApp.close())
 
 describe('a scheme', () => {
   test('is drafted once a year, for those directly below, who see nothing of it', async () => {
@@ -293,25 +293,25 @@ describe('the records', () => {
   })
 
   test('are the same behind the walls of office, expert and unit as without any, and name nobody', async () => {
-    const [unit, above] = [home.node('乙镇'), home.node('县委')]
+    const [unit, above] = [testApp.node('乙镇'), testApp.node('县委')]
     const read = (ctx: Parameters<typeof recordsOf>[0]) => Promise.all(facts.map(recordsOf(ctx, unit.path, year)))
-    const whole = await home.inside(read)
+    const whole = await testApp.inside(read)
     for (const [role, node] of [
       ['ORG_DEPARTMENT', above],
       ['EXPERT', above],
       ['COMMITTEE_ADMIN', unit],
     ] as const) {
-      const caller = inNameOf({ id: office.accountId }, { id: randomUUID(), role, node, from: '2020-01-01', until: null })
-      expect(await transact(home.house.services.pool, (ctx) => ctx.as(caller, read)), role).toEqual(whole)
+      const caller = onBehalfOf({ id: office.accountId }, { id: randomUUID(), role, node, from: '2020-01-01', until: null })
+      expect(await transact(testApp.app.services.pool, (ctx) => ctx.as(caller, read)), role).toEqual(whole)
     }
-    const names = await home.inside((ctx) => ctx.query(sql<{ name: string }>`select name from members.member`))
+    const names = await testApp.inside((ctx) => ctx.query(sql<{ name: string }>`select name from members.member`))
     expect(names.filter(({ name }) => JSON.stringify(whole).includes(name))).toEqual([])
   })
 
   test('are kept with their figures once it has begun, and the scheme is locked', async () => {
     const at = await addressOfUnit(second, idOf('乙镇'), params)
-    await home.inside(async (ctx) => {
-      const { assessment, session } = await getSession(ctx, home.node('县委'), at.sessionId)
+    await testApp.inside(async (ctx) => {
+      const { assessment, session } = await getSession(ctx, testApp.node('县委'), at.sessionId)
       await ctx.query(
         sql`update assessments.session set measured = ${JSON.stringify(await measure(ctx, assessment, session))}::jsonb where id = ${session.id}`,
       )

@@ -7,8 +7,8 @@ import { isDeepStrictEqual } from 'node:util'
 import type { BodyOf } from '#contract/operation'
 import type * as contract from '#contract/appraisal/schemes'
 import { directlyBelow } from '#modules/directory/organisations'
-import { cannot, type Context, DomainError, insert, type Node, Scope, sentAgain, sql, update, wrong } from '#platform'
-import { dayOf, reckon, type Sentence } from '#rules'
+import { domainError, type Context, DomainError, insert, type Node, Scope, checkIdempotency, sql, update, validationError } from '#platform'
+import { dayOf, reckon, type LocalizedText } from '#rules'
 import { askForComments, stopAsking, tellUnits } from './comments.ts'
 import { recordsOf } from '../facts.ts'
 import { changesOf, faultInWords } from './validate.ts'
@@ -43,7 +43,7 @@ const addUnits = (ctx: Context, county: string, assessmentId: string, units: rea
     ),
   )
 
-function keep(ctx: Context, { county, id, path, title, scheme }: Assessment, number: number, changes: readonly Sentence[]) {
+function keep(ctx: Context, { county, id, path, title, scheme }: Assessment, number: number, changes: readonly LocalizedText[]) {
   const by = { accountId: ctx.account.id, byName: ctx.account.name, at: ctx.now }
   return ctx.query(insert('assessments.edition', { county, assessmentId: id, number, path, title, scheme, changes, ...by }))
 }
@@ -59,7 +59,7 @@ export async function draft(
   const known = await ctx.query(sql<Assessment>`
     select * from assessments.assessment where county = ${county} and (id = ${id} or (organisation_id = ${office.id} and year = ${year}))`)
   if (
-    sentAgain(
+    checkIdempotency(
       known.find((each) => each.id === id),
       { organisationId: office.id },
       { year },
@@ -67,12 +67,12 @@ export async function draft(
   )
     return reread(ctx, office, id)
   if (known.length > 0)
-    throw cannot('YEAR_TAKEN', `${year}年的考核已经有了，一年只考核一次。`, `${year} has its assessment; there is one a year.`)
+    throw domainError('YEAR_TAKEN', `${year}年的考核已经有了，一年只考核一次。`, `${year} has its assessment; there is one a year.`)
   if (Math.abs(year - Number(dayOf(ctx.now).slice(0, 4))) > 1)
-    throw wrong('INVALID', 'body.year', '只能起草去年、今年或明年的考核。', 'Draft that of last year, this year or the next.')
+    throw validationError('INVALID', 'body.year', '只能起草去年、今年或明年的考核。', 'Draft that of last year, this year or the next.')
   const former = from === 'FORMER' ? await formerOf(ctx, office, year) : undefined
   if (from === 'FORMER' && former === undefined)
-    throw cannot('NO_FORMER', '以前没有发布过方案，请照通用方案起草。', 'No scheme was published before; begin with the standard one.')
+    throw domainError('NO_FORMER', '以前没有发布过方案，请照通用方案起草。', 'No scheme was published before; begin with the standard one.')
   const title = former?.title.replace(String(former.year), String(year)) ?? `${year}年度基层党建考核`
   const of = { organisationId: office.id, organisationName: office.name, path: office.path }
   await ctx.query(
@@ -92,7 +92,7 @@ export async function draft(
 /** @throws DomainError SCHEME_LOCKED */
 function mustNotHaveBegun({ state }: Assessment): void {
   if (state === 'BEGUN' || state === 'CLOSED')
-    throw cannot(
+    throw domainError(
       'SCHEME_LOCKED',
       '考核已经开始，方案不能再改；要改的请留到下一年。',
       'The assessment has begun and its scheme is locked; keep the change for next year.',
@@ -116,7 +116,7 @@ async function newUnits(ctx: Context, office: Node, ids: readonly string[], stay
     select id, short_name as name, area_code, path from organisations.organisation
     where id = any(${ids}::uuid[]) and id <> ${office.id} and ${new Scope(office.path).covers(sql`path`)} and kind <> 'GROUP' and dissolved_on is null`)
   if (units.length < ids.length)
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.unitIds',
       '只能考核现有的下级党组织，不能考核自己。',
@@ -130,7 +130,7 @@ async function newUnits(ctx: Context, office: Node, ids: readonly string[], stay
       `${one.name}的记录已经算在${above.name}里，请只选一个。`,
       `The records of ${one.name} count for ${above.name}; choose one of them.`,
     ]
-    throw wrong('INVALID', 'body.unitIds', zh, en)
+    throw validationError('INVALID', 'body.unitIds', zh, en)
   }
   return units
 }
@@ -149,7 +149,7 @@ export async function saveScheme(ctx: Context, office: Node, id: string, input: 
   if (input.edition !== work.edition) throw new DomainError('STALE_VERSION')
   const drawn = going.find(({ isDrawn, isEnded }) => isDrawn && !isEnded)
   if (drawn !== undefined)
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       `${drawn.name}已经有了专家组或场次，不能再去掉。`,
       `${drawn.name} has its panel or its time, and cannot be taken out.`,
@@ -217,7 +217,7 @@ export async function publish(ctx: Context, office: Node, id: string, edition: n
   const { assessment, work, isThis } = await holdSound(ctx, office, id, edition)
   const { next } = work
   if (next === null) return work
-  if (next.step !== 'PUBLISH') throw cannot('WRONG_STATE', next.says.zh, next.says.en)
+  if (next.step !== 'PUBLISH') throw domainError('WRONG_STATE', next.says.zh, next.says.en)
   await ctx.query(update('assessments.assessment', { county: office.county, id }, { state: 'PUBLISHED' }))
   await ctx.query(sql`update assessments.edition set published_at = ${ctx.now} where ${isThis}`)
   await stopAsking(ctx, assessment)

@@ -4,7 +4,7 @@ import type { z } from 'zod'
 import type { Indicator as Declared, Scheme as Whole } from '#contract/appraisal/assessments'
 import { factsIn } from '#contract/appraisal/facts'
 import type { SchemeFault } from '#contract/appraisal/schemes'
-import { fullMarks, inPoints, type Sentence } from '#rules'
+import { fullMarks, formatPoints, type LocalizedText } from '#rules'
 import { askedIn, textsOf } from './burden.ts'
 import { Mistake } from './formula.ts'
 import { formulaOf } from '../measure.ts'
@@ -76,7 +76,7 @@ function ofIndicator(indicator: Indicator, place: number, all: readonly Indicato
 
 export function faultsOf({ indicators, bands }: Scheme): Fault[] {
   const sum = indicators.reduce((all, { kind, weight }) => all + (kind === 'RECORDS' || kind === 'RUBRIC' ? weight : 0), 0)
-  const [is, off] = [inPoints(sum), inPoints(Math.abs(fullMarks - sum))]
+  const [is, off] = [formatPoints(sum), formatPoints(Math.abs(fullMarks - sum))]
   const ofWhole = found(
     sum < fullMarks && at('weight', `分值合计${is}分，还差${off}分才到100分。`, `The weights add up to ${is}: ${off} is missing to 100.`),
     sum > fullMarks && at('weight', `分值合计${is}分，比100分多了${off}分。`, `The weights add up to ${is}: ${off} more than 100.`),
@@ -90,7 +90,7 @@ export function faultsOf({ indicators, bands }: Scheme): Fault[] {
 }
 
 /** With the indicator it speaks of. */
-export function faultInWords({ indicators }: Scheme, { place, says, span }: Fault): Sentence {
+export function faultInWords({ indicators }: Scheme, { place, says, span }: Fault): LocalizedText {
   const of = indicators[place ?? -1]
   if (of === undefined) return says
   const [zh, en] = span === undefined ? ['', ''] : [`，公式第${span.from + 1}个字符`, `, character ${span.from + 1} of its formula`]
@@ -104,15 +104,18 @@ export interface Version {
 }
 
 /** Nothing only where nothing differs. */
-export function changesOf(was: Version, is: Version): Sentence[] {
-  const said: Sentence[] = []
+export function changesOf(was: Version, is: Version): LocalizedText[] {
+  const said: LocalizedText[] = []
   const say = (when: boolean, zh: string, en: string) => void (when && said.push({ zh, en }))
   const [before, now] = [was.scheme, is.scheme]
   for (const one of now.indicators) {
     const [old, called] = [before.indicators.find(({ code }) => code === one.code), `${one.code} ${one.name}`]
     say(old === undefined, `增加 ${called}`, `Added ${called}`)
     if (old === undefined) continue
-    const [weights, formulas] = [`${inPoints(old.weight)} → ${inPoints(one.weight)}`, `${old.formula ?? '—'} → ${one.formula ?? '—'}`]
+    const [weights, formulas] = [
+      `${formatPoints(old.weight)} → ${formatPoints(one.weight)}`,
+      `${old.formula ?? '—'} → ${one.formula ?? '—'}`,
+    ]
     say(old.weight !== one.weight, `${called}：分值 ${weights}`, `${called}: weight ${weights}`)
     say(old.formula !== one.formula, `${called}：公式 ${formulas}`, `${called}: formula ${formulas}`)
     const rest = [old, one].map((each) => ({ ...each, weight: 0, formula: '' }))
@@ -123,7 +126,7 @@ export function changesOf(was: Version, is: Version): Sentence[] {
   const [bands, caps] = [
     [now.bands.GOOD, now.bands.FAIRLY_GOOD, now.bands.AVERAGE],
     [now.caps.deductions, now.caps.bonus],
-  ].map((all) => all.map(inPoints).join(' / '))
+  ].map((all) => all.map(formatPoints).join(' / '))
   say(!isDeepStrictEqual(before.bands, now.bands), `等次的起点改为 ${bands}`, `The bands begin at ${bands}`)
   say(!isDeepStrictEqual(before.caps, now.caps), `扣分、加分的上限改为 ${caps}`, `Deductions and bonus are capped at ${caps}`)
   say(said.length === 0 && !isDeepStrictEqual(before, now), '调整了指标的顺序', 'The indicators stand in another order')

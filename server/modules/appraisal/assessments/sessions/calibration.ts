@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { BodyOf } from '#contract/operation'
 import type { calibrateMark, Calibration, goOnWithout, standings } from '#contract/appraisal/sessions'
-import { cannot, type Context, DomainError, fewNames, insert, sentAgain, sql } from '#platform'
+import { domainError, type Context, DomainError, fewNames, insert, checkIdempotency, sql } from '#platform'
 import { whatChanged, type Given, leastScores, panelMean, reckon, standingOut } from '#rules'
 import { change, happened, isOpen, openWhenAllGave, recordStep, type Seated, type Sitting } from './lifecycle.ts'
 import { listOwnTurns, marked, mustBeMarked, seatColumns } from './marks.ts'
@@ -66,9 +66,9 @@ export async function calibrationOf(ctx: Context, sitting: Sitting): Promise<z.o
 }
 
 function mustBeCalibrating({ session: { state } }: Sitting): void {
-  if (state === 'SETTLED') throw cannot('WRONG_STATE', '评分已经确定，不能再改。', 'The marks are settled and no longer change.')
+  if (state === 'SETTLED') throw domainError('WRONG_STATE', '评分已经确定，不能再改。', 'The marks are settled and no longer change.')
   if (state !== 'CALIBRATING')
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '专家的评分还没有交齐，交齐后才能合议。',
       'Not all experts have given their marks; calibration begins after that.',
@@ -80,7 +80,10 @@ export async function calibrate(ctx: Context, seated: Seated, id: string, { code
   const turns = await listOwnTurns(ctx, seated)
   const said = (turn: Given | undefined) => turn && { mark: turn.marks[code], reason: turn.reasons[code] }
   const taken = await ctx.find(sql`select from assessments.score where county = ${seated.session.county} and id = ${id}`)
-  if (sentAgain(taken === undefined ? undefined : (said(turns.find((turn) => turn.id === id)) ?? {}), {}, { mark, reason }) !== undefined)
+  if (
+    checkIdempotency(taken === undefined ? undefined : (said(turns.find((turn) => turn.id === id)) ?? {}), {}, { mark, reason }) !==
+    undefined
+  )
     return
   mustBeCalibrating(seated)
   mustBeMarked(seated, code, 'body.code')
@@ -88,7 +91,7 @@ export async function calibrate(ctx: Context, seated: Seated, id: string, { code
   if (last === undefined) throw new DomainError('WRONG_STATE')
   if (last.marks[code] === mark && last.reasons[code] === reason) return
   if (turns.length >= mostTurns)
-    throw cannot('TOO_MANY_CHANGES', '调整次数太多，请组长确定评分。', 'Too many changes; ask the chair to settle.')
+    throw domainError('TOO_MANY_CHANGES', '调整次数太多，请组长确定评分。', 'Too many changes; ask the chair to settle.')
   const next = { marks: { ...last.marks, [code]: mark }, reasons: { ...last.reasons, [code]: reason } }
   await ctx.query(insert('assessments.score', { ...seatColumns(seated), id, turn: turns.length + 1, ...next, givenAt: ctx.now }))
   // A new version: the chair settles only what they have seen.
@@ -99,15 +102,15 @@ export async function calibrate(ctx: Context, seated: Seated, id: string, { code
 export async function settle(ctx: Context, seated: Seated, version: number): Promise<void> {
   const { session, seat } = seated
   const panel = await panelOf(ctx, seated)
-  if (!settles(seat, panel)) throw cannot('NOT_LEADING', '评分由组长确定。', 'The chair settles the marks.')
+  if (!settles(seat, panel)) throw domainError('NOT_LEADING', '评分由组长确定。', 'The chair settles the marks.')
   if (session.state === 'SETTLED') return
   mustBeCalibrating(seated)
   if (version !== session.version)
-    throw cannot('STALE_VERSION', '评分刚有变动，请看过之后再确定。', 'The marks have just changed. Look at them, then settle.')
+    throw domainError('STALE_VERSION', '评分刚有变动，请看过之后再确定。', 'The marks have just changed. Look at them, then settle.')
   const silent = panel.filter(({ owes }) => owes).map(({ name }) => name)
   const { zh, en } = fewNames(silent)
   if (silent.length > 0)
-    throw cannot(
+    throw domainError(
       'REASON_NEEDED',
       `${zh}有评分与其他专家相差较大，写明理由或调整后才能确定。`,
       `A mark of ${en} lies far from the others. It needs a reason or a change before the marks are settled.`,
@@ -129,16 +132,16 @@ export async function goOn(ctx: Context, sitting: Sitting, { accountId, reason }
   if (expert.missed) return
   await refuseParty(ctx, session, accountId)
   if (session.state !== 'SCORING' && session.state !== 'CALIBRATING')
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       '只有在考核会结束后、评分确定前，才能不再等一位专家。',
       'Only after a session has ended and before its marks are settled.',
     )
   if (!expert.owes && !(session.state === 'CALIBRATING' && expert.chairs))
-    throw cannot('WRONG_STATE', `${expert.name}该交的都已经交了。`, `Nothing is awaited from ${expert.name}.`)
+    throw domainError('WRONG_STATE', `${expert.name}该交的都已经交了。`, `Nothing is awaited from ${expert.name}.`)
   const least = leastScores(whenOf(assessment))
   if (panel.filter((each) => each !== expert && !each.missed).length < (expert.standing === 'GIVEN' ? 1 : least))
-    throw cannot(
+    throw domainError(
       'TOO_FEW_LEFT',
       `至少要有${least}位专家评分。请再等一等，或另请一位专家替补。`,
       `At least ${least} experts must give their marks. Wait, or seat a replacement.`,

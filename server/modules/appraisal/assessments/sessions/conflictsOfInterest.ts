@@ -1,6 +1,6 @@
 /** People of the office who are a party to a session: they belong to its unit, or sit or sat in its panel. They leave that panel to others. */
 import { holds, roleNames } from '#contract/roles'
-import { cannot, type Context, isOneOf, type RawBuilder, sql } from '#platform'
+import { domainError, type Context, isOneOf, type RawBuilder, sql } from '#platform'
 import { belongsTo } from '../findings.ts'
 import type { Assessment, Session } from '../read.ts'
 
@@ -29,7 +29,7 @@ export const isParty = async (ctx: Context, session: Session): Promise<boolean> 
 /** Before the caller takes an expert out of a panel; anybody may take themselves out. @throws DomainError SAME_PERSON */
 export async function refuseParty(ctx: Context, session: Session, expertId: string): Promise<void> {
   if (expertId === ctx.account.id || !(await isParty(ctx, session))) return
-  throw cannot(
+  throw domainError(
     'SAME_PERSON',
     `您是${session.unitName}的人，或在它的专家组里，不能决定谁退出这个组。请专家本人或另一位同志办理。`,
     `You belong to ${session.unitName} or to its panel, and do not decide who leaves that panel. The expert does, or another person.`,

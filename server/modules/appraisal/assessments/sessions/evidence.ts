@@ -3,8 +3,8 @@ import { randomBytes } from 'node:crypto'
 import type { z } from 'zod'
 import { type Fact, type FactQuery, factsIn, factWords } from '#contract/appraisal/facts'
 import type { EvidenceQuery, EvidenceRecord } from '#contract/appraisal/sessions'
-import { cannot, type Context, hashOf, idOf, insert, Scope, type Sentence, sql } from '#platform'
-import { Dice } from '#rules'
+import { domainError, type Context, hashOf, idOf, insert, Scope, type LocalizedText, sql } from '#platform'
+import { SeededRandom } from '#rules'
 import { recordsOf } from '../facts.ts'
 import { change, happened, mustLead, type Seated, type Sitting } from './lifecycle.ts'
 import { listFactRows } from '../measure.ts'
@@ -14,7 +14,7 @@ const sampleSize = 3
 const sameOpeningMilliseconds = 600_000
 
 /** A page asks again by itself: that is no new opening for the unit, though the audit has it. @param key of what is opened */
-async function recordOpening(ctx: Context, { session, seat }: Seated, key: string, what: Sentence): Promise<void> {
+async function recordOpening(ctx: Context, { session, seat }: Seated, key: string, what: LocalizedText): Promise<void> {
   const { county, id: sessionId, path } = session
   const { accountId, name } = seat
   const id = idOf(hashOf([accountId, key, Math.floor(ctx.now.getTime() / sameOpeningMilliseconds)]))
@@ -26,12 +26,12 @@ async function recordOpening(ctx: Context, { session, seat }: Seated, key: strin
 
 /** The newest first. */
 export const listOpenings = (ctx: Context, { session: { county, id } }: Sitting) =>
-  ctx.query(sql<{ id: string; name: string; what: Sentence; at: string }>`
+  ctx.query(sql<{ id: string; name: string; what: LocalizedText; at: string }>`
     select id, name, what, at from assessments.opening where county = ${county} and session_id = ${id} order by at desc, id`)
 
 const isRead = ({ assessment }: Sitting, fact: Fact) => assessment.scheme.indicators.some(({ formula }) => factsIn(formula).includes(fact))
 const notEvidence = () =>
-  cannot(
+  domainError(
     'NOT_EVIDENCE',
     '这不在本次考核查阅的范围内。请从指标或抽查结果里打开。',
     'This is no evidence of this assessment. Open it from an indicator or from the sample.',
@@ -94,12 +94,12 @@ export async function drawSample(ctx: Context, seated: Seated): Promise<void> {
     .map(({ organisationName, day, what, lacks, gatheringIds = [] }) => ({ organisationName, day, what, lacks, gatheringIds }))
     .toSorted((a, b) => (a.gatheringIds.join() < b.gatheringIds.join() ? -1 : 1))
   if (all.length === 0)
-    throw cannot(
+    throw domainError(
       'NOTHING_TO_DRAW',
       '这个单位这一年没有已确认的会议记录，没有可抽的。',
       'This unit has no confirmed gathering in that year to draw from.',
     )
   const seed = randomBytes(8).toString('hex')
-  await change(ctx, session, { sample: { seed, among: all.length, rows: new Dice(seed).shuffled(all).slice(0, sampleSize) } })
+  await change(ctx, session, { sample: { seed, among: all.length, rows: new SeededRandom(seed).shuffled(all).slice(0, sampleSize) } })
   happened(ctx, 'assessments.sample.drawn', seated)
 }

@@ -8,7 +8,7 @@
 import { randomUUID } from 'node:crypto'
 import type { BodyOf } from '#contract/operation'
 import type { putSessionItem, putSessionStep, sessionSteps } from '#contract/appraisal/sessions'
-import { cannot, type Context, insert, type Node, sentAgain, type Services, sql, update, wrong } from '#platform'
+import { domainError, type Context, insert, type Node, checkIdempotency, type Services, sql, update, validationError } from '#platform'
 import { closeRoom, findRoom, openRoom, peopleOf, ring, sayInRoom } from '#modules/core/rooms'
 import { dayOf, leastScores } from '#rules'
 import { measure } from '../measure.ts'
@@ -37,7 +37,7 @@ export type Seated = Sitting & { seat: Seat }
 export async function getOpenSeat(ctx: Context, office: Node, id: string, holding: { lock?: boolean } = {}): Promise<Seated> {
   const seated = await getSeated(ctx, office, id, holding)
   if (seated.assessment.state === 'CLOSED')
-    throw cannot(
+    throw domainError(
       'ASSESSMENT_CLOSED',
       '这次考核已经结束，材料不再对专家开放。',
       'This assessment is closed, and no longer open to its experts.',
@@ -49,7 +49,7 @@ export async function getOpenSeat(ctx: Context, office: Node, id: string, holdin
 export async function getActing(ctx: Context, office: Node, id: string): Promise<Seated> {
   const seated = await getOpenSeat(ctx, office, id, { lock: true })
   if (seated.seat.missed)
-    throw cannot(
+    throw domainError(
       'WENT_ON_WITHOUT',
       '考核办公室已决定这一场不再等您，您现在提交的内容不计入。有疑问请联系考核办公室。',
       'The office has gone on without you in this session, so what you send now does not count. Ask the office if in doubt.',
@@ -91,17 +91,17 @@ export async function recordStep(ctx: Context, { session, assessment }: Sitting,
   await ctx.query(insert('assessments.step', { county, sessionId, id, path: assessment.path, turn, at: ctx.now, byName, ...step }))
 }
 
-export const notBegun = () => cannot('WRONG_STATE', '这场考核会还没有开始。', 'This session has not begun yet.')
+export const notBegun = () => domainError('WRONG_STATE', '这场考核会还没有开始。', 'This session has not begun yet.')
 
 function mustBeLive({ session }: Sitting): void {
   if (session.state === 'WAITING') throw notBegun()
-  if (!isLive(session)) throw cannot('WRONG_STATE', '这场考核会已经结束。', 'This session has ended.')
+  if (!isLive(session)) throw domainError('WRONG_STATE', '这场考核会已经结束。', 'This session has ended.')
 }
 
 export function mustLead(seated: Seated): void {
   mustBeLive(seated)
   if (!leads(seated))
-    throw cannot(
+    throw domainError(
       'NOT_LEADING',
       '这一步由组长办。组长不在时，请先按“代为主持”。',
       'This is for the chair. If the chair is away, take the lead first.',
@@ -111,14 +111,18 @@ export function mustLead(seated: Seated): void {
 /** The chair begins on its day; the others once its time has come and the chair has not. */
 function mustBeTime({ session: { startsAt }, assessment, seat }: Seated, now: Date): void {
   if (assessment.state !== 'PUBLISHED' && assessment.state !== 'BEGUN')
-    throw cannot('WRONG_STATE', '考核方案还没有发布，发布后才能开始。', 'The scheme is not published yet; a session begins after that.')
+    throw domainError(
+      'WRONG_STATE',
+      '考核方案还没有发布，发布后才能开始。',
+      'The scheme is not published yet; a session begins after that.',
+    )
   if (startsAt === null)
-    throw cannot('TOO_EARLY', '这一场还没有排定时间，请联系考核办公室。', 'This session has no time yet. Ask the office.')
+    throw domainError('TOO_EARLY', '这一场还没有排定时间，请联系考核办公室。', 'This session has no time yet. Ask the office.')
   const day = dayOf(new Date(startsAt))
   if (dayOf(now) < day)
-    throw cannot('TOO_EARLY', `这一场排在${day}，当天才能开始。`, `This session is on ${day}, and can begin on that day.`)
+    throw domainError('TOO_EARLY', `这一场排在${day}，当天才能开始。`, `This session is on ${day}, and can begin on that day.`)
   if (!seat.chairs && now < new Date(startsAt))
-    throw cannot(
+    throw domainError(
       'TOO_EARLY',
       '还没到开始时间。到时组长不在，您可以代为开始。',
       'It is not time yet. If the chair is away then, you may begin.',
@@ -140,7 +144,7 @@ async function begin(ctx: Context, seated: Seated): Promise<void> {
     (await ctx.find(sql`select from assessments.session s where county = ${session.county} and id = ${session.id} and ${isVoid}`)) !==
     undefined
   )
-    throw cannot(
+    throw domainError(
       'WRONG_STATE',
       `${session.unitName}已经撤销或合并，这一场不用举行了。`,
       `${session.unitName} was dissolved or merged: this session is not held.`,
@@ -173,7 +177,7 @@ export async function takeStep(
     END: !isLive(session) && session.state !== 'WAITING',
     LEAD: leads(seated),
   }
-  if (sentAgain(before, { kind }, {}) !== undefined || isSo[kind]) return
+  if (checkIdempotency(before, { kind }, {}) !== undefined || isSo[kind]) return
   if (kind !== 'BEGIN' || session.state !== 'WAITING') mustBeLive(seated)
   if (kind === 'END') mustLead(seated)
   await recordStep(ctx, seated, { id, kind, reason })
@@ -202,7 +206,7 @@ export async function takeStep(
 /** @throws DomainError INVALID */
 export function getIndicator({ assessment }: Sitting, code: string, path = 'body.code') {
   const found = assessment.scheme.indicators.find((each) => each.code === code && each.kind !== 'GROUP')
-  if (found === undefined) throw wrong('INVALID', path, `方案里没有指标 ${code}。`, `The scheme has no indicator ${code}.`)
+  if (found === undefined) throw validationError('INVALID', path, `方案里没有指标 ${code}。`, `The scheme has no indicator ${code}.`)
   return found
 }
 
@@ -244,7 +248,11 @@ export async function panelChanged(ctx: Context, { county, id }: Pick<Session, '
   const session = await ctx.get(sql<Session>`select * from assessments.session where county = ${county} and id = ${id} for no key update`)
   const sitting = { session, assessment: await assessmentOf(ctx, session) }
   if (sitting.assessment.state === 'CLOSED')
-    throw cannot('ASSESSMENT_CLOSED', '这次考核已经结束，专家组不能再变。', 'This assessment is closed, and its panels no longer change.')
+    throw domainError(
+      'ASSESSMENT_CLOSED',
+      '这次考核已经结束，专家组不能再变。',
+      'This assessment is closed, and its panels no longer change.',
+    )
   if (!isOpen(session)) return openWhenAllGave(ctx, sitting)
   await change(ctx, session, { state: (await allGave(ctx, sitting)) ? 'CALIBRATING' : 'SCORING' })
   await recordStep(ctx, sitting, { kind: 'REOPEN' })

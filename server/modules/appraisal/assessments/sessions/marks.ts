@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { BodyOf } from '#contract/operation'
 import type { giveMarks, putPad, putSessionNote } from '#contract/appraisal/sessions'
-import { cannot, type Context, insert, put, sentAgain, sql, wrong } from '#platform'
+import { domainError, type Context, insert, put, checkIdempotency, sql, validationError } from '#platform'
 import { type Given, isExtreme } from '#rules'
 import { getIndicator, happened, notBegun, openWhenAllGave, type Seated, type Sitting } from './lifecycle.ts'
 
@@ -15,7 +15,7 @@ export const marked = ({ assessment }: Sitting) => assessment.scheme.indicators.
 /** @throws DomainError INVALID */
 export function mustBeMarked(sitting: Sitting, code: string, path: string): void {
   const { kind, name } = getIndicator(sitting, code, path)
-  if (kind !== 'RUBRIC') throw wrong('INVALID', path, `“${name}”不由专家评分。`, `“${name}” is not marked by the panel.`)
+  if (kind !== 'RUBRIC') throw validationError('INVALID', path, `“${name}”不由专家评分。`, `“${name}” is not marked by the panel.`)
 }
 
 /** SQL: the rows of this expert in this session. */
@@ -38,7 +38,7 @@ export const readPad = async (ctx: Context, seated: Seated): Promise<Given> =>
   (await ctx.find(sql<Given>`select marks, reasons from assessments.pad where ${ofSeat(seated)}`)) ?? { marks: {}, reasons: {} }
 
 const alreadyGiven = () =>
-  cannot(
+  domainError(
     'ALREADY_GIVEN',
     '您已经提交了评分，提交后不能再改。等大家都交齐，可以在合议时写明理由调整。',
     'You have given your marks, and they cannot be changed. Once all have given theirs, you may change one in calibration, with a reason.',
@@ -77,9 +77,14 @@ export async function give(ctx: Context, seated: Seated, body: BodyOf<typeof giv
   }
   for (const { code, name } of marked(seated)) {
     const mark = marks[code]
-    if (mark === undefined) throw wrong('INVALID', `body.marks.${code}`, `“${name}”还没有评分。`, `“${name}” has no mark yet.`)
+    if (mark === undefined) throw validationError('INVALID', `body.marks.${code}`, `“${name}”还没有评分。`, `“${name}” has no mark yet.`)
     if (isExtreme(mark) && reasons[code] === undefined)
-      throw wrong('REASON_NEEDED', `body.reasons.${code}`, `“${name}”给0分或100分，请写明理由。`, `Say why “${name}” gets 0 or 100.`)
+      throw validationError(
+        'REASON_NEEDED',
+        `body.reasons.${code}`,
+        `“${name}”给0分或100分，请写明理由。`,
+        `Say why “${name}” gets 0 or 100.`,
+      )
   }
   await ctx.query(insert('assessments.score', { ...seatColumns(seated), id: randomUUID(), turn: 1, marks, reasons, givenAt: ctx.now }))
   await ctx.query(sql`delete from assessments.pad where ${ofSeat(seated)}`)
@@ -91,10 +96,10 @@ export async function takeNote(ctx: Context, seated: Seated, id: string, { code,
   const whose = seatColumns(seated)
   const before = await ctx.find(sql<{ accountId: string; code: string | null; text: string }>`
     select account_id, code, text from assessments.note where county = ${whose.county} and session_id = ${whose.sessionId} and id = ${id}`)
-  if (sentAgain(before, { accountId: whose.accountId }, { code, text }) !== undefined) return
+  if (checkIdempotency(before, { accountId: whose.accountId }, { code, text }) !== undefined) return
   if (code !== null) getIndicator(seated, code)
   if ((await ctx.find(sql`select from assessments.note where ${ofSeat(seated)} offset ${mostNotes - 1} limit 1`)) !== undefined)
-    throw cannot('TOO_MANY_NOTES', `一场考核会最多记${mostNotes}条笔记。`, `A session takes ${mostNotes} notes of one expert at most.`)
+    throw domainError('TOO_MANY_NOTES', `一场考核会最多记${mostNotes}条笔记。`, `A session takes ${mostNotes} notes of one expert at most.`)
   const begun = new Date(Math.min(at === undefined ? Infinity : Date.parse(at), ctx.now.getTime()))
   await ctx.query(insert('assessments.note', { ...whose, id, code, text, at: begun }))
 }

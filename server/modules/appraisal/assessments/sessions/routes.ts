@@ -1,5 +1,5 @@
 import * as contract from '#contract/appraisal/sessions'
-import { cannot, type Context, DomainError, done, handle, type Handled, type Node, type Services, sql } from '#platform'
+import { domainError, type Context, DomainError, done, handle, type RouteHandler, type Node, type Services, sql } from '#platform'
 import { calibrate, calibrationOf, goOn, panelOf, settle, settles } from './calibration.ts'
 import { drawSample, listOpenings, openPicture, openRecord, openRows } from './evidence.ts'
 import { getActing, getOpenSeat, heldSecondsOf, leads, type Seated, type Sitting, takeStep, turnTo } from './lifecycle.ts'
@@ -71,14 +71,14 @@ async function getJudging(ctx: Context, office: Node, id: string): Promise<Seate
   const { unitId, unitName } = seated.session
   const expert = (await poolOf(ctx, seated.assessment)).find(({ accountId }) => accountId === seated.seat.accountId)
   if (expert?.conflicts.some((each) => each.unitId === unitId) !== true) return seated
-  throw cannot(
+  throw domainError(
     'SAME_PERSON',
     `记录显示您在${unitName}有过任职或组织关系，不能给它评分。请联系考核办公室登记回避。`,
     `The records show a post or a membership of yours at ${unitName}, so you do not mark it. Ask the office to note that you stand aside.`,
   )
 }
 
-export const sessionRoutes = (services: Services): Handled[] => [
+export const sessionRoutes = (services: Services): RouteHandler[] => [
   handle(contract.listMySessions, async (ctx, { node }) => ({
     items: (await listSeated(ctx, node)).map(({ seat, gave, ...sitting }) => ({
       ...held(ctx, sitting),

@@ -1,6 +1,6 @@
 /** What sessions put on 今天: of an expert, of the unit, and of the office. */
 import { holds } from '#contract/roles'
-import { type Context, fewNames, type Node, type Sentence, sql, type Task } from '#platform'
+import { type Context, fewNames, type Node, type LocalizedText, sql, type Task } from '#platform'
 import { clockOf, dayOf, leastScores } from '#rules'
 import { panelOf, settles } from './calibration.ts'
 import { isLive, type Seated, type Sitting } from './lifecycle.ts'
@@ -8,7 +8,7 @@ import { assessmentOf, isVoid, listHeld, type Seat, type Session, sessionsOf, wh
 
 type Said = Pick<Task, 'title' | 'note' | 'act'> & Partial<Pick<Task, 'due' | 'time' | 'href'>> & { what: string }
 
-const say = (zh: string, en: string): Sentence => ({ zh, en })
+const say = (zh: string, en: string): LocalizedText => ({ zh, en })
 
 function untilStart({ startsAt }: Session, laterMinutes = 0) {
   if (startsAt === null) return {}

@@ -1,7 +1,7 @@
 /** 指挥调度、值班: what happened in three counties; some of it waits for people of the demo. */
 import { agencyId } from '#modules/directory/agencies'
 import { demoId } from '#modules/directory/organisations'
-import { addDays, dayInWords } from '#rules'
+import { addDays, formatDay } from '#rules'
 import { onRecord, type Told } from './told.ts'
 
 const [border, town, city] = ['532530102000', '532301102000', '530602004000'] as const
@@ -25,7 +25,7 @@ function swap(area: string, n: number, who: string, wish: string, ...steps: Told
   const asked = (today: string) => {
     const day = addDays(today, n)
     const place = [border, town, city].findIndex((one) => one === area) * 7 + n
-    return { shift: onRecord('shifts', agencyId(area), place, `${dayInWords(day).zh}夜班`), day, wish }
+    return { shift: onRecord('shifts', agencyId(area), place, `${formatDay(day).zh}夜班`), day, wish }
   }
   return { procedure: 'shift-swap', at: agencyId(area), steps: [['open', 'duty', who, 1, asked], ...steps] }
 }

@@ -1,11 +1,11 @@
 /** 向下级要材料: whom a request is addressed to and on which days it is due. Its price and the tasks of those below (dueSubmissions.ts) are both read from this. */
 import { findPlaces, reachOf } from '#modules/directory/agencies'
 import { isAgency } from '#contract/roles'
-import { type Context, type Node, type RawBuilder, Scope, sql, wrong } from '#platform'
+import { type Context, type Node, type RawBuilder, Scope, sql, validationError } from '#platform'
 import { type Answers, isChosen, stateOf, timeOf } from '#procedures'
-import { addDays, addMonths, dayInWords } from '#rules'
+import { addDays, addMonths, formatDay } from '#rules'
 import { leadsPlace } from '../community.ts'
-import type { Consequences } from '../workflow/stepHooks.ts'
+import type { StepHooks } from '../workflow/stepHooks.ts'
 import { compared } from './duplicateRequests.ts'
 import { letLook } from '../workflow/takeStep.ts'
 import { chosenBy } from '../caseDetail.ts'
@@ -60,10 +60,10 @@ function dueInWords(firstOn: string, every: unknown): string {
   if (every === 'WEEK') return `每周${'日一二三四五六'.charAt(new Date(firstOn).getUTCDay())}`
   if (every === 'MONTH') return `每月${day}`
   if (every === 'QUARTER') return `每季度第${((Number(firstOn.slice(5, 7)) - 1) % 3) + 1}个月${day}`
-  return `${every === 'YEAR' ? '每年' : `${firstOn.slice(0, 4)}年`}${dayInWords(firstOn).zh}`
+  return `${every === 'YEAR' ? '每年' : `${firstOn.slice(0, 4)}年`}${formatDay(firstOn).zh}`
 }
 
-const amiss = (key: string, zh: string, en: string) => wrong('INVALID', `body.answers.${key}`, zh, en)
+const amiss = (key: string, zh: string, en: string) => validationError('INVALID', `body.answers.${key}`, zh, en)
 
 /** Who reports, and how many they are. @throws DomainError INVALID where nobody would, or a name does not mean one unit */
 async function counted(ctx: Context, asker: Asker, said: Answers): Promise<Answers> {
@@ -85,7 +85,7 @@ async function counted(ctx: Context, asker: Asker, said: Answers): Promise<Answe
   return { units, whom: `${first.map(({ name }) => name).join('、')}${units > first.length ? `等${units}个单位` : ''}` }
 }
 
-export const ofRequests: Partial<Consequences> = {
+export const ofRequests: Partial<StepHooks> = {
   isOffered: async (ctx, asker) => (await ctx.find(sql`${addressees(asker, { level: 'ANY' })} limit 1`)) !== undefined,
   async opens(ctx, _services, { organisation, on }, said) {
     const { firstOn, every, until } = said
@@ -104,7 +104,7 @@ export const ofRequests: Partial<Consequences> = {
   },
 }
 
-export const ofObjections: Partial<Consequences> = {
+export const ofObjections: Partial<StepHooks> = {
   /** The unit to be excused is that of the post in which somebody objects. */
   async opens(ctx, services, _at, said) {
     if (said['own'] !== true) return {}

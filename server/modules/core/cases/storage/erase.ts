@@ -1,18 +1,18 @@
 /** Erasing a case: its key is destroyed, and with it every answer; names, hashes and whoever it was of go too. What happened on which day stays. */
 import { backupDays } from '#modules/core/exchange'
-import { type Context, forgetFiles, ofRecords, type Services, sql } from '#platform'
+import { type Context, deleteFiles, ofRecords, type Services, sql } from '#platform'
 import { filesIn } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { openKey } from './answers.ts'
 import { consequencesOf } from '../workflow/stepHooks.ts'
 import { unpack } from './packed.ts'
-import { readWhole, type Whole } from '../caseDetail.ts'
+import { readCaseDetail, type CaseDetail } from '../caseDetail.ts'
 
 /** @param case a closed one @returns the day from which no backup holds it any more */
 export async function eraseCase(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
-  { county, id, rows, procedure }: Pick<Whole, 'county' | 'id' | 'rows' | 'procedure'>,
+  { county, id, rows, procedure }: Pick<CaseDetail, 'county' | 'id' | 'rows' | 'procedure'>,
 ): Promise<string> {
   const { applicantId, keySealed, gone } = await ctx.get(sql<{ applicantId: string; keySealed: Buffer | null; gone: string }>`
     select applicant_id, key_sealed, (platform.today() + ${backupDays}::int)::text as gone from cases.case where county = ${county} and id = ${id} and closed_on is not null for update`)
@@ -33,13 +33,13 @@ export async function eraseCase(
     select county, id from cases.case where applicant_id = ${applicantId} and id <> ${id} and key_sealed is not null`)
   for (const other of files.size === 0 ? [] : others) {
     const whole = await ctx.as({ ...ctx.caller, record: other.id }, (part) =>
-      readWhole(part, services, sql`k.county = ${other.county} and k.id = ${other.id}`),
+      readCaseDetail(part, services, sql`k.county = ${other.county} and k.id = ${other.id}`),
     )
     for (const { answers } of whole.rows) for (const { fileId } of filesIn(answers)) files.delete(fileId)
   }
   // A stranger's word erases what strangers sent; a worker's photo may stand in other records too.
   const whose = findProcedure(procedure)?.sealed === true ? sql`account_id = ${ofRecords}` : sql`true`
-  await forgetFiles(ctx, sql`id = any(${[...files]}::uuid[]) and ${whose}`)
+  await deleteFiles(ctx, sql`id = any(${[...files]}::uuid[]) and ${whose}`)
   // Another case of theirs may be erased or opened at this moment.
   await ctx.query(sql`select from persons.person where id = ${applicantId} for update`)
   // What they only said of themselves they said here.

@@ -3,16 +3,16 @@ import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getFollowedPaper } from '#contract/core/caseDocuments'
 import * as contract from '#contract/core/cases'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
+import { createTestApp, type TestApp, type Person } from '#test-app'
 import { agencyId } from '#modules/directory/agencies'
 import { type RawBuilder, sql, transact } from '#platform'
 import { checkCharacter, dayOf } from '#rules'
 import { fillOffices } from '../../../../test/offices.ts'
-import { doWhole } from '../../../../test/passTime.ts'
+import { runJobToEnd } from '../../../../test/passTime.ts'
 import { listedIn } from '../list.ts'
 import { measures } from '../measures.ts'
 import { move } from '../workflow/applyStep.ts'
-import { readWhole } from '../caseDetail.ts'
+import { readCaseDetail } from '../caseDetail.ts'
 
 const [county, town, village, otherVillage] = ['532530000000', '532530102000', '532530102201', '532530102202']
 const posts = {
@@ -32,7 +32,7 @@ type Who = keyof typeof posts
 const secret = 'K7P29QXM4T'
 const ids = { paid: randomUUID(), card: randomUUID(), item: randomUUID(), recent: randomUUID(), open: randomUUID() }
 const people = {} as Record<Who, Person>
-let place: OpenTestHouse
+let testApp: TestApp
 let resident: Person
 let neighbour: Person
 let number: string
@@ -59,21 +59,21 @@ const takes = (who: Who, caseId: string, step: string, answers = {}, entryId: st
 
 /** Changes the days of cases, and counts them anew. */
 const backdate = (how: RawBuilder<unknown>) =>
-  place.inside(async (ctx) => {
+  testApp.inside(async (ctx) => {
     await ctx.query(sql`update cases.case set ${how}`)
     await ctx.query(sql`update cases.concerned c set opened_on = k.opened_on from cases.case k where k.id = c.case_id`)
-    await place.house.projections.find(({ name }) => name === 'overview.rollups')?.reset(ctx)
+    await testApp.app.projections.find(({ name }) => name === 'overview.rollups')?.reset(ctx)
   })
 
 beforeAll(async () => {
-  place = await openTestHouse()
-  await fillOffices(place)
+  testApp = await createTestApp()
+  await fillOffices(testApp)
   for (const [who, [role, id]] of Object.entries(posts)) {
-    const node = await place.inside((ctx) => place.house.services.hierarchy.find(ctx, id))
-    people[who as Who] = await place.signIn(role, node ?? who, { name: who })
+    const node = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, id))
+    people[who as Who] = await testApp.signIn(role, node ?? who, { name: who })
   }
-  resident = await place.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
-  neighbour = await place.signIn('MEMBER', '甲村党支部', { name: '王邻居' })
+  resident = await testApp.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
+  neighbour = await testApp.signIn('MEMBER', '甲村党支部', { name: '王邻居' })
   await resident.call(contract.openMyCase, { params: { caseId: ids.paid }, body: subsidy('李阿香', 1) })
   await takes('town', ids.paid, 'accept')
   await takes('town', ids.paid, 'plan', { visitOn: dayOf(new Date()) })
@@ -90,14 +90,14 @@ beforeAll(async () => {
   const item = { procedure: 'service.residence-proof', version: 1, areaCode: village, answers }
   await people.station.call(contract.openCase, { params: at('station', ids.item), body: item })
   await takes('station', ids.item, 'issue')
-  await place.catchUp()
+  await testApp.catchUp()
   await backdate(sql`opened_on = opened_on - 100, closed_on = closed_on - case when id = ${ids.recent} then 89 else 90 end`)
 })
-afterAll(() => place.close())
+afterAll(() => testApp.close())
 
 /** Rows of each table that a case has. */
 const rowsOf = (id: string) =>
-  place.inside((ctx) =>
+  testApp.inside((ctx) =>
     ctx.get(sql<Record<string, number>>`
       select ${sql.join(['entry', 'packed', 'turn', 'concerned'].map((name) => sql`(select count(*) from ${sql.table(`cases.${name}`)} where case_id = ${id}) as ${sql.ref(name)}`))}`),
   )
@@ -127,12 +127,13 @@ async function everythingRead(): Promise<Record<string, unknown>> {
     await note(name, person.ask(contract.getMyCase, { params: { caseId: ids.paid } }))
     await note(`${name} list`, person.ask(contract.listMyCases))
   }
-  for (const code of [secret, 'K7P29QXM4X']) await note(code, place.stranger.ask(contract.followCase, { params: { number }, secret: code }))
+  for (const code of [secret, 'K7P29QXM4X'])
+    await note(code, testApp.stranger.ask(contract.followCase, { params: { number }, secret: code }))
   await note('sent again', resident.ask(contract.openMyCase, { params: { caseId: ids.paid }, body: subsidy('李阿香', 1) }))
-  await place.inside(async (ctx) => {
+  await testApp.inside(async (ctx) => {
     const paid = { id: ids.paid, county: '532530', procedure: 'disability-subsidy', version: 1 }
-    read['listed'] = (await listedIn(ctx, place.house.services, [paid], ['grade', 'monthly'])).get(ids.paid)
-    read['whole'] = (await readWhole(ctx, place.house.services, sql`k.id = ${ids.paid}`)).rows
+    read['listed'] = (await listedIn(ctx, testApp.app.services, [paid], ['grade', 'monthly'])).get(ids.paid)
+    read['whole'] = (await readCaseDetail(ctx, testApp.app.services, sql`k.id = ${ids.paid}`)).rows
     for (const kept of measures) read[kept.span] = await ctx.query(sql`${kept.rows(undefined, '2000-01-01')} order by 2, 3, 4`)
   })
   return read
@@ -152,7 +153,7 @@ test('ninety days after its end a time line is one row, and every reader is told
     neighbour: 404,
   })
   expect(await rowsOf(ids.paid)).toEqual({ entry: 8, packed: 0, turn: 9, concerned: 1 })
-  await doWhole(place.house, 'cases.pack')
+  await runJobToEnd(testApp.app, 'cases.pack')
   // The applicant and four offices.
   expect(await rowsOf(ids.paid)).toEqual({ entry: 0, packed: 1, turn: 5, concerned: 1 })
   expect(await Promise.all([ids.card, ids.item, ids.recent, ids.open].map(rowsOf))).toMatchObject([
@@ -163,7 +164,7 @@ test('ninety days after its end a time line is one row, and every reader is told
   ])
   expect(await everythingRead()).toEqual(before)
   const entryId = (before[secret] as { entries: { id: string }[] }).entries.at(-1)?.id ?? ''
-  expect((await place.stranger.ask(getFollowedPaper, { params: { number, entryId }, secret })).status).toBe(200)
+  expect((await testApp.stranger.ask(getFollowedPaper, { params: { number, entryId }, secret })).status).toBe(200)
 })
 
 test('an office finds its cases by village, township, county and prefecture', async () => {
@@ -194,7 +195,7 @@ test('a name that thousands bear is found as a rare one is, page after page', as
   await backdate(sql`opened_on = opened_on - 2000 where id = ${ids.paid}`)
   const rare = await each()
   expect(rare.map(({ length }) => length)).toEqual([3, 1, 1, 3, 0, 3])
-  const isFrequent = await place.inside(async (ctx) => {
+  const isFrequent = await testApp.inside(async (ctx) => {
     await ctx.query(sql`
       insert into cases.concerned (county, case_id, opened_on, field, name)
       select county, id, opened_on, 'relative' || n, '李' || n from cases.case, generate_series(1, 10000) n where id = ${ids.recent}`)
@@ -205,15 +206,15 @@ test('a name that thousands bear is found as a rare one is, page after page', as
 })
 
 test('a packed time line opens neither without a part in the case nor in the row of another', async () => {
-  expect(await transact(place.house.services.pool, (ctx) => ctx.query(sql`select from cases.packed`))).toEqual([])
-  const swapped = place.inside(async (ctx) => {
+  expect(await transact(testApp.app.services.pool, (ctx) => ctx.query(sql`select from cases.packed`))).toEqual([])
+  const swapped = testApp.inside(async (ctx) => {
     await ctx.query(
       sql`update cases.packed set entries = (select entries from cases.packed where case_id = ${ids.paid}) where case_id = ${ids.card}`,
     )
     await ctx.query(
       sql`update cases.case set key_sealed = (select key_sealed from cases.case where id = ${ids.paid}) where id = ${ids.card}`,
     )
-    return readWhole(ctx, place.house.services, sql`k.id = ${ids.card}`)
+    return readCaseDetail(ctx, testApp.app.services, sql`k.id = ${ids.card}`)
   })
   await expect(swapped).rejects.toThrow('authenticate')
 })
@@ -221,13 +222,13 @@ test('a packed time line opens neither without a part in the case nor in the row
 test('a case that goes on after its end has its entries again, and is packed again later', async () => {
   const read = () => resident.call(contract.getMyCase, { params: { caseId: ids.paid } })
   const before = await read()
-  await place.inside(async (ctx) => {
-    await move(ctx, place.house.services, await readWhole(ctx, place.house.services, sql`k.id = ${ids.paid}`, true), null)
+  await testApp.inside(async (ctx) => {
+    await move(ctx, testApp.app.services, await readCaseDetail(ctx, testApp.app.services, sql`k.id = ${ids.paid}`, true), null)
   })
   await backdate(sql`closed_on = closed_on - 90 where id = ${ids.paid}`)
   expect(await rowsOf(ids.paid)).toMatchObject({ entry: 8, packed: 0 })
   expect(await read()).toEqual(before)
-  await doWhole(place.house, 'cases.pack')
+  await runJobToEnd(testApp.app, 'cases.pack')
   expect(await rowsOf(ids.paid)).toMatchObject({ entry: 0, packed: 1 })
 })
 
@@ -236,11 +237,11 @@ test('of a packed case that is erased only steps and days are left, also where a
   const before = await people.chief.call(contract.getCase, { params })
   await takes('town', ids.open, 'accept', {}, before.entries[1]?.id)
   await people.chief.call(contract.eraseCase, { params, purpose: '本人要求删除' })
-  await doWhole(place.house, 'cases.pack')
+  await runJobToEnd(testApp.app, 'cases.pack')
   expect(await rowsOf(ids.paid)).toMatchObject({ entry: 8, packed: 0, concerned: 0 })
   const left = await people.chief.call(contract.getCase, { params })
   expect(left).toMatchObject({ personal: 'erased', entries: before.entries.map(({ step, at: moment }) => ({ step, at: moment })) })
   const traces = sql`select from cases.entry where case_id = ${ids.paid} and (answers is not null or (account_id is not null and node_id is null))`
-  expect(await place.inside((ctx) => ctx.query(traces))).toEqual([])
+  expect(await testApp.inside((ctx) => ctx.query(traces))).toEqual([])
   expect((await resident.call(contract.listMyCases)).items).toEqual([])
 })

@@ -1,6 +1,6 @@
 /** Every night, cases of public services that ended a while ago are packed (ADR 0028). */
 import { type Context, type Job, type Services, sql } from '#platform'
-import { addDays, count, dayOf, everywhere } from '#rules'
+import { addDays, count, dayOf, nationalDefault } from '#rules'
 import { openKey } from './answers.ts'
 import { type EntryRow, type Kept, openKept, sealPacked, timeLines } from './packed.ts'
 
@@ -18,7 +18,7 @@ export const packClosed = (services: Services): Job => ({
 })
 
 async function packSome(ctx: Context, services: Pick<Services, 'secrets' | 'log'>): Promise<void | 'again'> {
-  const until = addDays(dayOf(ctx.now), -count('CASE-PACKED', 'days', everywhere))
+  const until = addDays(dayOf(ctx.now), -count('CASE-PACKED', 'days', nationalDefault))
   const due = await ctx.query(sql<{ county: string; id: string; keySealed: Buffer }>`
     select county, id, key_sealed from cases.case k where ${isToPack} and closed_on <= ${until} order by closed_on limit ${atOnce} for update skip locked`)
   const among = (cases: readonly { county: string; id: string }[]) =>

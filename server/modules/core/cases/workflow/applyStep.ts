@@ -29,7 +29,7 @@ import { consequencesOf } from './stepHooks.ts'
 import { withOneDot } from '../list.ts'
 import { setDues, setTurns } from './assignments.ts'
 import { unpack } from '../storage/packed.ts'
-import { broughtBy, chosenBy, type EntryRow, latest, officesOf, type Whole, whoseIn } from '../caseDetail.ts'
+import { broughtBy, chosenBy, type EntryRow, latest, officesOf, type CaseDetail, whoseIn } from '../caseDetail.ts'
 
 export interface Taken {
   entryId: string
@@ -52,7 +52,7 @@ const whoActs = ({ caller }: Context): string | null => (caller.record === undef
  * @param taken null: only the machine acts, because a time has run out or the case has just been opened
  * @param opens nobody has had a turn in it yet
  */
-export async function move(ctx: Context, services: Services, whole: Whole, taken: Taken | null, opens = false): Promise<Whole> {
+export async function move(ctx: Context, services: Services, whole: CaseDetail, taken: Taken | null, opens = false): Promise<CaseDetail> {
   const { defined } = whole
   const today = dayOf(ctx.now)
   const added: EntryRow[] = []
@@ -101,7 +101,7 @@ export async function move(ctx: Context, services: Services, whole: Whole, taken
 }
 
 /** What was decided about another case happens there. */
-async function moveAbout(ctx: Context, services: Services, { defined, life }: Whole, taken = ''): Promise<void> {
+async function moveAbout(ctx: Context, services: Services, { defined, life }: CaseDetail, taken = ''): Promise<void> {
   const { field, name } = partsOf(defined.steps[taken]?.moves ?? '')
   const about = await chosenBy(ctx, services, life.answers, field, true)
   if (about !== undefined) await moveByItself(ctx, services, about, name)
@@ -111,7 +111,7 @@ async function moveAbout(ctx: Context, services: Services, { defined, life }: Wh
 export async function moveByItself(
   ctx: Context,
   services: Services,
-  whole: Whole,
+  whole: CaseDetail,
   step: string,
   entryId: string = randomUUID(),
   brought: Answers = {},
@@ -125,7 +125,7 @@ export async function moveByItself(
 const byMachine = async (
   ctx: Context,
   services: Services,
-  { defined, life }: Pick<Whole, 'defined' | 'life'>,
+  { defined, life }: Pick<CaseDetail, 'defined' | 'life'>,
   step: string,
 ): Promise<Taken> => ({
   entryId: randomUUID(),
@@ -138,7 +138,7 @@ const byMachine = async (
 /** Writes down steps that were taken. @param before how many there were */
 export async function addEntries(
   ctx: Context,
-  { county, id, key }: Pick<Whole, 'county' | 'id' | 'key'>,
+  { county, id, key }: Pick<CaseDetail, 'county' | 'id' | 'key'>,
   before: number,
   added: readonly EntryRow[],
 ): Promise<void> {
@@ -153,20 +153,20 @@ export async function addEntries(
 }
 
 /** Whoever has to act hears of it. */
-export function tellMoved(ctx: Context, { county, id, procedure, receivedBy, offices, rows, life }: Whole): void {
+export function tellMoved(ctx: Context, { county, id, procedure, receivedBy, offices, rows, life }: CaseDetail): void {
   const from = [...offices.values()].find((office) => office.id === receivedBy)
   const data = { procedure, step: rows.at(-1)?.step, state: stateOf(life) }
   ctx.emit({ type: 'cases.case.moved', county, nodeId: receivedBy, path: from?.path ?? '', subjectId: id, data })
 }
 
 /** Due days once more, by the calendar as it now stands. */
-export async function reckonAgain(ctx: Context, whole: Whole): Promise<void> {
+export async function reckonAgain(ctx: Context, whole: CaseDetail): Promise<void> {
   await setDues(ctx, whole)
   await setPlace(ctx, whole)
 }
 
 /** Where the case stands now, and when the machine has to look at it again. */
-function setPlace(ctx: Context, { defined, county, id, life, rows, closedOn, receivedBy, offices }: Whole): Promise<unknown> {
+function setPlace(ctx: Context, { defined, county, id, life, rows, closedOn, receivedBy, offices }: CaseDetail): Promise<unknown> {
   const [promised] = clocksOf(defined, life)
   const here = dueHere(defined, life)
   const due = promised === undefined ? here : promised.due
@@ -189,7 +189,7 @@ function setPlace(ctx: Context, { defined, county, id, life, rows, closedOn, rec
 }
 
 /** Somebody whom a correction took out of a case does not find it any more. */
-async function forgetGone(ctx: Context, { county, id, life }: Whole, next: Whole): Promise<void> {
+async function forgetGone(ctx: Context, { county, id, life }: CaseDetail, next: CaseDetail): Promise<void> {
   const gone = [...peopleIn(life.answers), ...childIn(life.answers)].flatMap(([field]) => (field in next.life.answers ? [] : [field]))
   if (gone.length > 0)
     await ctx.query(sql`delete from cases.concerned where county = ${county} and case_id = ${id} and field = any(${gone}::text[])`)
@@ -199,7 +199,7 @@ async function forgetGone(ctx: Context, { county, id, life }: Whole, next: Whole
 export async function setConcerned(
   ctx: Context,
   { secrets }: Pick<Services, 'secrets'>,
-  { county, id, openedOn }: Pick<Whole, 'county' | 'id' | 'openedOn'>,
+  { county, id, openedOn }: Pick<CaseDetail, 'county' | 'id' | 'openedOn'>,
   answers: Answers,
 ): Promise<void> {
   const sealed = (kind: 'identity' | 'phone', text: string) =>

@@ -1,14 +1,14 @@
 /** Who is waited for in a case, where and until when: what worklists, 今天 and the walls read. */
 import { randomUUID } from 'node:crypto'
 import { findStandIn } from '#modules/directory/agencies'
-import { type Context, few, sql } from '#platform'
+import { type Context, opaqueArray, sql } from '#platform'
 import { dueHere, isOffice, isOfOrganisation, permissionOf, remindDaysOf, stateOf, type Wait, waitOf, waitsFor } from '#procedures'
 import { addDays } from '#rules'
 import { handsIn, handsOf, memberOn, placeFor, recusedIn } from './parties.ts'
-import { type Whole, whoseIn } from '../caseDetail.ts'
+import { type CaseDetail, whoseIn } from '../caseDetail.ts'
 
 /** Until when each side is waited for, as it is reckoned now. */
-export function setDues(ctx: Context, { defined, county, id, life }: Whole): Promise<unknown> {
+export function setDues(ctx: Context, { defined, county, id, life }: CaseDetail): Promise<unknown> {
   const sides = [...waitsFor(defined, life).keys()]
   const waits = sides.map((side) => waitOf(defined, life, side))
   return ctx.query(sql`
@@ -32,7 +32,7 @@ interface Turn {
 }
 
 /** Whoever is waited for now, and where. An office that nobody answers for any more keeps the case at whoever is above (timeouts.ts). */
-async function turnsNow(ctx: Context, whole: Whole): Promise<Turn[]> {
+async function turnsNow(ctx: Context, whole: CaseDetail): Promise<Turn[]> {
   const turns: Turn[] = []
   for (const [name, steps] of waitsFor(whole.defined, whole.life)) {
     const side = whole.defined.sides[name]
@@ -58,7 +58,7 @@ async function turnsNow(ctx: Context, whole: Whole): Promise<Turn[]> {
  * The day on which whoever is waited for is reminded next; null where nobody is, or has been for the last time.
  * @param from the first day that counts @param told the day of the last reminder
  */
-export function remindOn({ defined, life }: Pick<Whole, 'defined' | 'life'>, from: string, told?: string): string | null {
+export function remindOn({ defined, life }: Pick<CaseDetail, 'defined' | 'life'>, from: string, told?: string): string | null {
   const { remind } = defined.states[stateOf(life)] ?? {}
   const due = dueHere(defined, life)
   if (remind === undefined || due === null || due.day < from) return null
@@ -67,7 +67,7 @@ export function remindOn({ defined, life }: Pick<Whole, 'defined' | 'life'>, fro
 }
 
 /** What a side is waited for, since which step, and who stands there: while this stays the same, so does its turn. */
-function turnAs({ defined, life, rows }: Whole, side: string): string {
+function turnAs({ defined, life, rows }: CaseDetail, side: string): string {
   const { stands, since } = waitOf(defined, life, side)
   const whose = whoseIn(defined).find(([name]) => name === side)?.[1]
   const answers = [defined.states[stands]?.until, whose].map((key) => life.answers[key ?? ''])
@@ -75,7 +75,7 @@ function turnAs({ defined, life, rows }: Whole, side: string): string {
 }
 
 /** Whoever is waited for has a turn; whoever is waited for no more has had it. @param before the case before the step; absent when it is opened */
-export async function setTurns(ctx: Context, whole: Whole, today: string, before?: Whole): Promise<void> {
+export async function setTurns(ctx: Context, whole: CaseDetail, today: string, before?: CaseDetail): Promise<void> {
   const { defined, county, id, life } = whole
   const turns = await turnsNow(ctx, whole)
   const waits = turns.map(({ side }) => waitOf(defined, life, side))
@@ -83,7 +83,7 @@ export async function setTurns(ctx: Context, whole: Whole, today: string, before
     const kept = turns.flatMap(({ side }) => (turnAs(before, side) === turnAs(whole, side) ? [side] : []))
     await ctx.query(sql`
       update cases.turn set done_on = ${today} where county = ${county} and case_id = ${id} and done_on is null and side <> all(${kept}::text[])`)
-    const times = (of: Whole) => JSON.stringify(kept.map((side) => waitOf(defined, of.life, side)))
+    const times = (of: CaseDetail) => JSON.stringify(kept.map((side) => waitOf(defined, of.life, side)))
     if (times(before) !== times(whole)) await setDues(ctx, whole)
   }
   await ctx.query(sql`
@@ -91,7 +91,7 @@ export async function setTurns(ctx: Context, whole: Whole, today: string, before
     select ${county}, t.id, ${id}, t.side, t.node_id, t.path, t.person_id, ${today}, t.stands, t.due_on, t.due_at, t.may, t.hands::uuid[], t.raised, t.stands_in_for, ${remindOn(whole, today)}::date,
       row_number() over (partition by t.node_id, t.person_id order by t.side) = 1
       and not exists (select from cases.turn b where b.county = ${county} and b.case_id = ${id} and (b.node_id = t.node_id or b.person_id = t.person_id))
-    from unnest(${few(
+    from unnest(${opaqueArray(
       turns.map(() => randomUUID()),
       'uuid',
     )}, ${turns.map(({ side }) => side)}::text[], ${turns.map(({ nodeId }) => nodeId)}::uuid[],
@@ -107,7 +107,7 @@ export async function setTurns(ctx: Context, whole: Whole, today: string, before
 }
 
 /** The offices that answer for a matter have changed: whoever answers now has the turn. @returns did any turn go elsewhere? */
-export async function followOffices(ctx: Context, { county, id, offices }: Whole): Promise<boolean> {
+export async function followOffices(ctx: Context, { county, id, offices }: CaseDetail): Promise<boolean> {
   const places = [...offices].map(([side, office]) => ({ side, office }))
   const moved = await ctx.query(sql`
     update cases.turn t set node_id = o.node_id, path = o.path, stands_in_for = null

@@ -1,13 +1,23 @@
 /** Who stands on the sides of a case: offices by what they answer for, organisations by what somebody may do there, and people who asked or were named. */
 import { agenciesAbove, agencyId, findPlaces, type Office } from '#modules/directory/agencies'
 import { holds, isAgency } from '#contract/roles'
-import { whoElse } from '#modules/directory/organisations'
-import type { Caller, Context, Hands, Node } from '#platform'
-import { type Answers, type Carried, isMember, isOffice, list, type Member, permissionOf, type Procedure, waysOf } from '#procedures'
+import { listAlternateApprovers } from '#modules/directory/organisations'
+import type { Caller, Context, Contributors, Node } from '#platform'
+import {
+  type Answers,
+  type CompiledCondition,
+  isMember,
+  isOffice,
+  list,
+  type Member,
+  permissionOf,
+  type Procedure,
+  waysOf,
+} from '#procedures'
 import { consequencesOf } from './stepHooks.ts'
-import type { Whole } from '../caseDetail.ts'
+import type { CaseDetail } from '../caseDetail.ts'
 
-type Defined = Procedure<Carried>
+type Defined = Procedure<CompiledCondition>
 
 export interface Reader {
   /** The sides this reader may act for. */
@@ -22,7 +32,7 @@ export interface Reader {
 
 /** The member who stands on a side because an answer names them. */
 export function memberOn(
-  { defined, life }: Pick<Whole, 'defined'> & { life: Pick<Whole['life'], 'answers'> },
+  { defined, life }: Pick<CaseDetail, 'defined'> & { life: Pick<CaseDetail['life'], 'answers'> },
   name: string,
 ): Member | undefined {
   const side = defined.sides[name]
@@ -30,11 +40,11 @@ export function memberOn(
   return isMember(named) ? named : undefined
 }
 
-const sidesWhere = ({ defined }: Pick<Whole, 'defined'>, stands: (name: string) => boolean): string[] =>
+const sidesWhere = ({ defined }: Pick<CaseDetail, 'defined'>, stands: (name: string) => boolean): string[] =>
   Object.keys(defined.sides).filter(stands)
 
 /** Whoever asked for it, signed in or by its secret. */
-export const asApplicant = (whole: Pick<Whole, 'defined'>): Reader => ({
+export const asApplicant = (whole: Pick<CaseDetail, 'defined'>): Reader => ({
   own: true,
   sides: sidesWhere(whole, (name) => whole.defined.sides[name] === 'applicant'),
 })
@@ -46,7 +56,7 @@ export function asMember(caller: Caller): Caller {
 }
 
 /** Somebody as a person, in no post: they asked for it, or are named in it. */
-export function asOneself({ account }: Context, whole: Whole): Reader {
+export function asOneself({ account }: Context, whole: CaseDetail): Reader {
   const own = whole.applicantId !== null && whole.applicantId === account.personId
   const named = sidesWhere(whole, (name) => account.subjectId !== null && memberOn(whole, name)?.memberId === account.subjectId)
   return { own, sides: [...(own ? asApplicant(whole).sides : []), ...named] }
@@ -55,7 +65,7 @@ export function asOneself({ account }: Context, whole: Whole): Reader {
 /** An office, in the post that acts there. @param raised sides that were handed up to it @param counters itself, and those whose successor it is */
 export function asOffice(
   { post }: Context,
-  whole: Whole,
+  whole: CaseDetail,
   node: Pick<Node, 'id'>,
   raised: readonly string[],
   counters: readonly string[] = [node.id],
@@ -98,7 +108,7 @@ export const namesAnybody = (answers: Answers, name: string): boolean => {
 }
 
 /** Members whom any answer of the case named, also one that a later answer replaced. */
-const everNamed = ({ rows }: Pick<Whole, 'rows'>): string[] =>
+const everNamed = ({ rows }: Pick<CaseDetail, 'rows'>): string[] =>
   rows.flatMap(({ answers }) =>
     Object.values(answers)
       .flat()
@@ -116,19 +126,22 @@ export const isDecision = ({ states, steps }: Defined, step: string): boolean =>
 }
 
 /** Accounts that the module of a case keeps out of it, since the opening or a later step. */
-const keptApart = ({ defined, rows }: Pick<Whole, 'defined' | 'rows'>): readonly string[] =>
+const keptApart = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows'>): readonly string[] =>
   rows.flatMap(({ answers }) => (answers[defined.apart ?? ''] as string[] | undefined) ?? [])
 
 /** The member whose personal file it is. */
-export const filedAbout = ({ defined, rows }: Pick<Whole, 'defined' | 'rows'>): string | undefined =>
+export const filedAbout = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows'>): string | undefined =>
   [rows[0]?.answers[defined.fileOf ?? '']].find(isMember)?.memberId
 
 /** Is the caller kept from the case: by its list, or by what its module knows today? */
-export const isKeptFrom = async (ctx: Context, whole: Whole): Promise<boolean> =>
+export const isKeptFrom = async (ctx: Context, whole: CaseDetail): Promise<boolean> =>
   keptApart(whole).includes(ctx.account.id) || ((await consequencesOf(whole.procedure)?.isApart?.(ctx, whole)) ?? false)
 
 /** Whose own it is: whoever asked for it or is kept apart, and where it is decided whom the case names. */
-export const ownersOf = ({ defined, rows, applicantId }: Pick<Whole, 'defined' | 'rows' | 'applicantId'>, decides: boolean): string[] =>
+export const ownersOf = (
+  { defined, rows, applicantId }: Pick<CaseDetail, 'defined' | 'rows' | 'applicantId'>,
+  decides: boolean,
+): string[] =>
   [
     applicantId,
     filedAbout({ defined, rows }) ?? null,
@@ -138,11 +151,11 @@ export const ownersOf = ({ defined, rows, applicantId }: Pick<Whole, 'defined' |
   ].filter((id) => id !== null)
 
 /** Accounts of those who have stood aside. */
-export const recusedIn = ({ defined, rows }: Pick<Whole, 'defined' | 'rows'>): string[] =>
+export const recusedIn = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows'>): string[] =>
   rows.flatMap(({ step, accountId }) => (defined.steps[step]?.recuses === true ? (accountId ?? []) : []))
 
 /** Who may take none of these steps: those whose own it is, who stood aside, and who took an earlier step that is kept apart. */
-export function handsIn(whole: Pick<Whole, 'defined' | 'rows' | 'applicantId'>, steps: readonly string[]): string[] {
+export function handsIn(whole: Pick<CaseDetail, 'defined' | 'rows' | 'applicantId'>, steps: readonly string[]): string[] {
   const { defined, rows } = whole
   const [first = [], ...others] = steps.map((step) => [
     ...ownersOf(whole, isDecision(defined, step)),
@@ -154,7 +167,7 @@ export function handsIn(whole: Pick<Whole, 'defined' | 'rows' | 'applicantId'>, 
   return [...new Set(first)].filter((id) => others.every((each) => each.includes(id)))
 }
 
-export const handsOf = (hands: readonly string[]): Hands => ({ accounts: hands, subjects: hands })
+export const handsOf = (hands: readonly string[]): Contributors => ({ accounts: hands, subjects: hands })
 
 /**
  * Where this side of an organisation is waited for: there, or at the nearest superior who has somebody for it, if all who may act had a hand in it.
@@ -162,7 +175,7 @@ export const handsOf = (hands: readonly string[]): Hands => ({ accounts: hands, 
  */
 export async function placeFor(
   ctx: Context,
-  { defined, offices }: Pick<Whole, 'defined' | 'offices'>,
+  { defined, offices }: Pick<CaseDetail, 'defined' | 'offices'>,
   name: string,
   hands: readonly string[],
   late = false,
@@ -171,7 +184,7 @@ export async function placeFor(
   const office = offices.get(name)
   if (office === undefined || !isOffice(side) || (hands.length === 0 && !late)) return office
   const above = await agenciesAbove(ctx, office.path)
-  const [other] = await whoElse(ctx, { ...office, above, ended: late }, permissionOf(side), handsOf(hands))
+  const [other] = await listAlternateApprovers(ctx, { ...office, above, ended: late }, permissionOf(side), handsOf(hands))
   if (other === undefined) return late ? undefined : office
   return other.organisationId === office.id ? office : (await findPlaces(ctx, [other.organisationId]))[0]
 }

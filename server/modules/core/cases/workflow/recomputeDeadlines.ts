@@ -5,7 +5,7 @@
 import { refreshCalendar } from '#modules/directory/holidays'
 import { addJob, type Job, type Services, sql } from '#platform'
 import { reckonAgain } from './applyStep.ts'
-import { readWhole } from '../caseDetail.ts'
+import { readCaseDetail } from '../caseDetail.ts'
 
 const atOnce = 500
 
@@ -35,7 +35,7 @@ export const reckon = (services: Services): Job => ({
         const isLate = sql<{ late: boolean }>`select late from cases.case where id = ${id} and closed_on is null for update`
         const before = await ctx.find(isLate)
         if (before === undefined) return
-        const whole = await readWhole(ctx, services, sql`k.id = ${id}`)
+        const whole = await readCaseDetail(ctx, services, sql`k.id = ${id}`)
         await reckonAgain(ctx, whole)
         const { late } = await ctx.get(isLate)
         if (late === before.late) return

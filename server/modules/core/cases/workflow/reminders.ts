@@ -3,7 +3,7 @@ import { accountsOf, type Context, type Job, mayDisturb, type Notice, notify, ty
 import { calledIn, dueHere, sourceOf, stateOf } from '#procedures'
 import { dayOf, daysFrom } from '#rules'
 import { remindOn } from './assignments.ts'
-import { readWhole } from '../caseDetail.ts'
+import { readCaseDetail } from '../caseDetail.ts'
 
 const atOnce = 200
 
@@ -26,7 +26,7 @@ export async function remindMembers(ctx: Context, services: Pick<Services, 'secr
   )
   const notices: Notice[] = []
   for (const { county, id, caseId, personId } of due) {
-    const whole = await readWhole(ctx, services, sql`k.county = ${county} and k.id = ${caseId}`)
+    const whole = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${caseId}`)
     const { defined, life } = whole
     await ctx.query(sql`update cases.turn set remind_on = ${remindOn(whole, today, today)}::date where county = ${county} and id = ${id}`)
     const accountId = accounts.get(personId ?? '')

@@ -10,22 +10,22 @@ import { getProcedure } from '#contract/core/procedures'
 import { putReport } from '#contract/public-services/reports'
 import { getItem, listItems } from '#contract/public-services/services'
 import { listMyTasks } from '#contract/portal/tasks'
-import type { OpenTestHouse, Person } from '#test-app'
+import type { TestApp, Person } from '#test-app'
 import { sql } from '#platform'
 import { county, type CountyApp, openCountyApp } from '../../../../test/county.ts'
 import { type Desk, deskAt } from '../../../../test/offices.ts'
-import { doWhole } from '../../../../test/passTime.ts'
+import { runJobToEnd } from '../../../../test/passTime.ts'
 import { asReport, report } from '../../../../test/reporting.ts'
 
-let app: OpenTestHouse, township: CountyApp['township'], village: CountyApp['village']
+let testApp: TestApp, township: CountyApp['township'], village: CountyApp['village']
 let admin: Person, resident: Person, bureau: Desk
 let params: { organisationId: string }
 
 beforeAll(async () => {
-  ;({ app, township, village } = await openCountyApp())
-  admin = await app.signIn('ORG_DEPARTMENT', '县委')
-  resident = await app.signIn('MEMBER', '县委', { name: '周群众' })
-  params = { organisationId: app.node('县委').id }
+  ;({ app: testApp, township, village } = await openCountyApp())
+  admin = await testApp.signIn('ORG_DEPARTMENT', '县委')
+  resident = await testApp.signIn('MEMBER', '县委', { name: '周群众' })
+  params = { organisationId: testApp.node('县委').id }
   for (const [code, level] of [
     ['local-proof', 'COUNTY'],
     ['city-proof', 'PREFECTURE'],
@@ -35,7 +35,7 @@ beforeAll(async () => {
       body: { name: code, level, matter: 'CIVIL_AFFAIRS', basis: ['社会救助暂行办法'] },
     })
 })
-afterAll(() => app.close())
+afterAll(() => testApp.close())
 
 const application = (more: { areaCode?: string; procedure?: string } = {}) => ({
   params: { caseId: randomUUID() },
@@ -50,10 +50,10 @@ const application = (more: { areaCode?: string; procedure?: string } = {}) => ({
 const read = (caseId: string) => resident.call(getMyCase, { params: { caseId } })
 const holders = async (caseId: string) => (await read(caseId)).waitsFor.map(({ name }) => name.zh)
 const staffingTasks = async () => (await admin.call(listMyTasks)).items.filter(({ kind }) => kind === 'cases.unstaffed')
-const moveStranded = () => doWhole(app.house, 'cases.moveStranded')
+const moveStranded = () => runJobToEnd(testApp.app, 'cases.moveStranded')
 
 test('only the served area has agencies', async () => {
-  const all = await app.inside((ctx) => listAgencyRecords(ctx, sql`true`))
+  const all = await testApp.inside((ctx) => listAgencyRecords(ctx, sql`true`))
   expect(new Set(all.map(({ areaCode }) => areaCode.slice(0, 6)))).toEqual(new Set(['430121']))
   expect(await admin.call(getServiceReadiness, { params })).toMatchObject({
     agencies: all.length,
@@ -70,7 +70,7 @@ test('with no staff anywhere a case waits with a task, then follows the staff fr
   expect(await staffingTasks()).toMatchObject([{ title: { zh: '1个机构有办件无人办理' } }])
   expect((await admin.call(listDirectory, { params, query: { view: 'waiting' } })).items).toMatchObject([{ name: centre, receiver: null }])
 
-  bureau = await deskAt(app, '王办事', county, 'ANY')
+  bureau = await deskAt(testApp, '王办事', county, 'ANY')
   await moveStranded()
   expect(await staffingTasks()).toEqual([])
   expect(await holders(id)).toEqual(['长沙县政务服务管理局'])
@@ -80,12 +80,12 @@ test('with no staff anywhere a case waits with a task, then follows the staff fr
   const { offices } = await resident.call(getItem, { params: { code: 'service.local-proof' }, query: { area: village.code } })
   expect(offices, 'the guide').toMatchObject([{ name: '长沙县政务服务管理局', receives: true, decides: true }])
 
-  const civil = await deskAt(app, '杨民政', county, 'CIVIL_AFFAIRS')
+  const civil = await deskAt(testApp, '杨民政', county, 'CIVIL_AFFAIRS')
   await bureau.take(id, 'accept')
   expect(await holders(id)).toEqual(['长沙县民政局'])
 
   const { waitsFor: before } = await read(id)
-  await app.inside((ctx) => app.house.services.identity.endPost(ctx, civil.person.postId))
+  await testApp.inside((ctx) => testApp.app.services.identity.endPost(ctx, civil.person.postId))
   await moveStranded()
   expect((await read(id)).waitsFor, 'the last officer has left').toMatchObject([
     { name: { zh: '长沙县政务服务管理局' }, due: before[0]?.due },
@@ -93,14 +93,14 @@ test('with no staff anywhere a case waits with a task, then follows the staff fr
   await bureau.take(id, 'examine', { fits: true })
 
   expect(await staffingTasks(), 'no head can decide').toHaveLength(1)
-  const head = await deskAt(app, '马县长', county, undefined, 'AGENCY_HEAD')
+  const head = await deskAt(testApp, '马县长', county, undefined, 'AGENCY_HEAD')
   await moveStranded()
   await head.take(id, 'grant')
   expect(await read(id)).toMatchObject({ state: 'ISSUED', end: 'done' })
 })
 
 test('a report for a department without staff is given to the next staffed office', async () => {
-  const { id, follow } = await report(app.stranger, { areaCode: village.code })
+  const { id, follow } = await report(testApp.stranger, { areaCode: village.code })
   await bureau.take(id, 'dispatch', { category: 'E0102', ownership: 'PUBLIC', to: 'URBAN' })
   const { items } = await bureau.person.call(listReports, { params: { organisationId: bureau.organisationId }, query: { view: 'waiting' } })
   expect(items).toMatchObject([{ id, unitName: '长沙县政务服务管理局' }])
@@ -108,34 +108,38 @@ test('a report for a department without staff is given to the next staffed offic
 })
 
 test('a complaint about an official never goes to a stand-in, and one about the only discipline office is refused', async () => {
-  const { id } = await report(app.stranger, { areaCode: village.code, category: 'PERSON', what: '村干部收了钱' })
+  const { id } = await report(testApp.stranger, { areaCode: village.code, category: 'PERSON', what: '村干部收了钱' })
   await moveStranded()
-  const turns = await app.inside((ctx) =>
+  const turns = await testApp.inside((ctx) =>
     ctx.query(sql`select distinct node_id from cases.turn where case_id = ${id} and node_id is not null`),
   )
   expect(turns).toEqual([{ nodeId: agencyId(county, 'DISCIPLINE') }])
-  const refusal = await app.stranger.refusal(putReport, asReport({ areaCode: village.code, category: 'PERSON', what: '县纪委的人收了钱' }))
+  const refusal = await testApp.stranger.refusal(
+    putReport,
+    asReport({ areaCode: village.code, category: 'PERSON', what: '县纪委的人收了钱' }),
+  )
   expect(refusal.detail).toContain('12388')
 })
 
 test('the county government answers for the missing prefecture, but does not decide its items', async () => {
   expect((await resident.refusal(openMyCase, application({ procedure: 'service.city-proof' }))).detail).toContain('由上级部门审批')
-  const [above] = await app.inside((ctx) => officesFor(ctx, village.code, [{ matter: 'ANY', level: 'PREFECTURE' }]))
+  const [above] = await testApp.inside((ctx) => officesFor(ctx, village.code, [{ matter: 'ANY', level: 'PREFECTURE' }]))
   expect(above?.name).toBe('长沙县人民政府')
 })
 
 test('reports and applications from outside the served area are refused with the reason', async () => {
   const reason = expect.stringContaining('不在本平台的服务范围（长沙县）内')
-  const refused = (more: Parameters<typeof asReport>[0]) => app.stranger.refusal(putReport, asReport({ areaCode: village.code, ...more }))
+  const refused = (more: Parameters<typeof asReport>[0]) =>
+    testApp.stranger.refusal(putReport, asReport({ areaCode: village.code, ...more }))
   expect(await resident.refusal(openMyCase, application({ areaCode: '430181001000' }))).toMatchObject({ code: 'NO_OFFICE', detail: reason })
   expect(await refused({ areaCode: '430181001000' })).toMatchObject({ detail: reason, fields: [{ path: 'body.areaCode' }] })
   expect(await refused({ spot: [102.7, 25] }), 'Kunming').toMatchObject({ detail: reason, fields: [{ path: 'body.spot' }] })
 
   await admin.call(putServedBounds, { params, body: { west: 112.8, east: 113.7, south: 27.8, north: 28.8 } })
   expect((await refused({ spot: [110.5, 29.1] })).detail, 'elsewhere in Hunan').toEqual(reason)
-  await report(app.stranger, { areaCode: village.code, spot: [113.08, 28.25] })
+  await report(testApp.stranger, { areaCode: village.code, spot: [113.08, 28.25] })
 
-  const head = await deskAt(app, '李局长', county, 'ANY', 'AGENCY_HEAD')
+  const head = await deskAt(testApp, '李局长', county, 'ANY', 'AGENCY_HEAD')
   const partner = {
     params: { agencyId: head.organisationId, partnerId: randomUUID() },
     body: { name: '市民应用', kind: 'APP' as const, webhook: '' },
@@ -146,7 +150,7 @@ test('reports and applications from outside the served area are refused with the
     { jurisdiction_id: '430121', lat: '29.1', long: '110.5' },
   ]
   for (const place of places) {
-    const { body } = await app.house.app.inject({
+    const { body } = await testApp.app.http.inject({
       method: 'POST',
       url: '/open311/v2/requests.json',
       headers: { 'content-type': 'application/x-www-form-urlencoded' },
@@ -157,14 +161,14 @@ test('reports and applications from outside the served area are refused with the
 })
 
 test('outside Yunnan an item that rests on its regulations is suspended and does not cite them', async () => {
-  const guide = () => app.stranger.call(getItem, { params: { code: 'service.old-age-allowance' } })
+  const guide = () => testApp.stranger.call(getItem, { params: { code: 'service.old-age-allowance' } })
   await expect.poll(async () => (await guide()).status, { timeout: 30_000 }).toBe('SUSPENDED')
   expect(JSON.stringify(await guide())).not.toContain('云南')
 })
 
 test('outside the demo an example is neither listed nor offered, but the form of a stored case is still found', async () => {
   const code = 'service.x-homestead-1'
-  expect((await app.stranger.call(listItems, { query: { q: '示例', view: 'all' } })).total).toBe(0)
-  expect((await app.stranger.refusal(getProcedure, { params: { code } })).status).toBe(404)
-  expect((await app.stranger.call(getProcedure, { params: { code }, query: { version: 1 } })).code).toBe(code)
+  expect((await testApp.stranger.call(listItems, { query: { q: '示例', view: 'all' } })).total).toBe(0)
+  expect((await testApp.stranger.refusal(getProcedure, { params: { code } })).status).toBe(404)
+  expect((await testApp.stranger.call(getProcedure, { params: { code }, query: { version: 1 } })).code).toBe(code)
 })

@@ -1,10 +1,10 @@
 /** What a step does elsewhere is code of the module that owns it, run in the same transaction (PROCEDURES.md §1). What it throws refuses the step. */
 import type { Context, Node, Services } from '#platform'
 import { type Answers, kindOf } from '#procedures'
-import type { EntryRow, Whole } from '../caseDetail.ts'
+import type { EntryRow, CaseDetail } from '../caseDetail.ts'
 
 interface Opened {
-  defined: Whole['defined']
+  defined: CaseDetail['defined']
   /** Whose it is, if an organisation's. */
   organisation: Node | null
   /** The place it concerns, if it is no organisation's. */
@@ -14,23 +14,23 @@ interface Opened {
   on: string
 }
 
-export interface Consequences {
+export interface StepHooks {
   /** False where `opens` would refuse this place whatever it answers. */
   isOffered?(ctx: Context, at: Node): Promise<boolean>
   /** Before a case is opened: the answers that are `brought` to its first form. */
   opens?(ctx: Context, services: Services, at: Opened, said: Answers): Promise<Answers>
   /** True for a caller who must be kept from the case, though its list of those apart was made before they came. */
-  isApart?(ctx: Context, whole: Whole): Promise<boolean>
+  isApart?(ctx: Context, whole: CaseDetail): Promise<boolean>
   /** Before a step: the answers that are `brought` to its form. @param said what was answered to the others */
-  brings(ctx: Context, whole: Whole, step: string, said: Answers, services: Services): Promise<Answers>
+  brings(ctx: Context, whole: CaseDetail, step: string, said: Answers, services: Services): Promise<Answers>
   /** After steps were written down. @param added those that are new; none when the case has just been opened */
-  moved(ctx: Context, services: Services, whole: Whole, added: readonly EntryRow[]): Promise<void>
+  moved(ctx: Context, services: Services, whole: CaseDetail, added: readonly EntryRow[]): Promise<void>
   /** An office reads the case, or takes its paper of this title away. @returns what stands at the foot of each page, by which this copy is known */
-  seen?(ctx: Context, services: Services, whole: Whole, paper?: string): Promise<string>
-  erased(ctx: Context, whole: Pick<Whole, 'county' | 'id'>, keys: Pick<Services, 'secrets'>): Promise<void>
+  seen?(ctx: Context, services: Services, whole: CaseDetail, paper?: string): Promise<string>
+  erased(ctx: Context, whole: Pick<CaseDetail, 'county' | 'id'>, keys: Pick<Services, 'secrets'>): Promise<void>
 }
 
 /** By the kind of the procedure; filled in `Module.provides`. */
-export const consequences = new Map<string, Partial<Consequences>>()
+export const stepHooks = new Map<string, Partial<StepHooks>>()
 
-export const consequencesOf = (code: string): Partial<Consequences> | undefined => consequences.get(kindOf(code))
+export const consequencesOf = (code: string): Partial<StepHooks> | undefined => stepHooks.get(kindOf(code))

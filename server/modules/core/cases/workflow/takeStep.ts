@@ -12,7 +12,7 @@ import { refuse, refuseAmiss, refuseAwayFromCounter } from './validateStep.ts'
 import { refuseSecond, refuseStrangers } from '../open.ts'
 import { refuseUnlisted } from '../publicCases.ts'
 import { asOffice, filedAbout, isKeptFrom, mayRead, namesAnybody, type Reader } from './parties.ts'
-import { readWhole, type Whole } from '../caseDetail.ts'
+import { readCaseDetail, type CaseDetail } from '../caseDetail.ts'
 
 type Keys = Pick<Services, 'secrets'>
 type Step = BodyOf<typeof takeStep>
@@ -24,7 +24,7 @@ export async function readAt(
   node: Node,
   caseId: string,
   lock = false,
-): Promise<{ whole: Whole; reader: Reader }> {
+): Promise<{ whole: CaseDetail; reader: Reader }> {
   // A stand-in keeps the side between its turns, for the steps that can be taken at any time, until the agency has staff.
   const standsIn = sql`t.stands_in_for is not null and (t.done_on is null or not ${isStaffed(sql`t.stands_in_for`, sql`t.may`)})`
   const turns = await ctx.query(sql<{ county: string; side: string; raised: boolean; counters: string[] }>`
@@ -32,7 +32,7 @@ export async function readAt(
       where t.case_id = ${caseId} and t.county in (select k.county from cases.case k where k.id = ${caseId}) and t.node_id = ${node.id}`)
   const [turn] = turns
   if (turn === undefined) throw new DomainError('NOT_FOUND')
-  const whole = await readWhole(ctx, services, sql`k.county = ${turn.county} and k.id = ${caseId}`, lock)
+  const whole = await readCaseDetail(ctx, services, sql`k.county = ${turn.county} and k.id = ${caseId}`, lock)
   if (isAccused(whole, ctx.account.name) || !mayRead(ctx, whole.defined, node)) throw new DomainError('NOT_FOUND')
   if (filedAbout(whole) === ctx.account.subjectId || (await isKeptFrom(ctx, whole))) throw new DomainError('NOT_FOUND')
   const raised = turns.flatMap(({ side, raised: now }) => (now ? [side] : []))
@@ -41,22 +41,22 @@ export async function readAt(
 }
 
 /** However somebody comes to a sealed case: if it names them, they read it only once a colleague has cleared it. */
-export function isAccused({ defined, rows: [opening, ...later] }: Whole, name: string): boolean {
+export function isAccused({ defined, rows: [opening, ...later] }: CaseDetail, name: string): boolean {
   if (defined.sealed !== true || later.some(({ step }) => step === defined.clearedBy)) return false
   return namesAnybody(typed(defined, defined.opens.form, opening?.answers ?? {}), name)
 }
 
 /** Without what the platform brought or offered: a village may be called as somebody is. */
-const typed = ({ forms }: Whole['defined'], form: string | undefined, answers: Answers): Answers =>
+const typed = ({ forms }: CaseDetail['defined'], form: string | undefined, answers: Answers): Answers =>
   Object.fromEntries(
     Object.entries(answers).filter(([key]) => forms[form ?? '']?.[key]?.type === 'text' && !forms[form ?? '']?.[key]?.brought),
   )
 
 /** What somebody who stays unknown says after the opening is for the offices that have the case: not for those that had it or only look on, nor for whom it names. */
-export function asReadBy(whole: Whole, { sides }: Pick<Reader, 'sides'>, name = ''): Whole {
+export function asReadBy(whole: CaseDetail, { sides }: Pick<Reader, 'sides'>, name = ''): CaseDetail {
   const { defined, rows } = whole
   if (defined.sealed !== true) return whole
-  const isKept = ({ side, step, answers }: Whole['rows'][number]) =>
+  const isKept = ({ side, step, answers }: CaseDetail['rows'][number]) =>
     defined.sides[side] === 'applicant' && (sides.length === 0 || namesAnybody(typed(defined, defined.steps[step]?.form, answers), name))
   return { ...whole, rows: rows.map((row, n) => (n > 0 && isKept(row) ? { ...row, answers: {} } : row)) }
 }
@@ -65,12 +65,12 @@ export function asReadBy(whole: Whole, { sides }: Pick<Reader, 'sides'>, name = 
 export async function take(
   ctx: Context,
   services: Services,
-  whole: Whole,
+  whole: CaseDetail,
   reader: Reader,
   entryId: string,
   { step, answers, seen }: Step,
   node: Node | null,
-): Promise<Whole> {
+): Promise<CaseDetail> {
   const defined = whole.defined.steps[step]
   const form = whole.defined.forms[defined?.form ?? ''] ?? {}
   const before = whole.rows.find(({ id }) => id === entryId)
@@ -85,10 +85,11 @@ export async function take(
   const side = able.find((one) => !whole.rows.some((row) => row.step === step && row.side === one)) ?? able[0] ?? sides[0] ?? ''
   await refuse(ctx, whole, { step, side })
   // What somebody has not seen they have not judged; whoever asks only adds to their own case, and departments judge side by side.
-  const isBeside = (row: Whole['rows'][number]) =>
+  const isBeside = (row: CaseDetail['rows'][number]) =>
     row.side !== side && (row.step === step || (defined?.each === true && list(defined.by).includes(row.side)))
   // Nor does news that the machine passes on change what a worker did out of range.
-  const isNews = (row: Whole['rows'][number]) => whole.defined.sides[row.side] === 'machine' && whole.defined.steps[row.step]?.to === 'same'
+  const isNews = (row: CaseDetail['rows'][number]) =>
+    whole.defined.sides[row.side] === 'machine' && whole.defined.steps[row.step]?.to === 'same'
   if (node !== null && !whole.rows.slice(seen).every((row) => isBeside(row) || isNews(row))) throw new DomainError('STALE_VERSION')
   refuseAmiss(whole.defined, side, form, answers, today, whole.life.answers)
   if (node === null) refuseAwayFromCounter(form, answers)
@@ -102,12 +103,16 @@ export async function take(
 }
 
 /** An office may read a case from now on, though it has nothing to do in it. */
-export const letLook = (ctx: Context, { county, id }: Pick<Whole, 'county' | 'id'>, node: Pick<Node, 'id' | 'path'>): Promise<unknown> =>
+export const letLook = (
+  ctx: Context,
+  { county, id }: Pick<CaseDetail, 'county' | 'id'>,
+  node: Pick<Node, 'id' | 'path'>,
+): Promise<unknown> =>
   ctx.query(sql`
     insert into cases.turn (county, id, case_id, side, node_id, path, since, done_on)
     select ${county}, ${idOf(hashOf([id, node.id]))}, ${id}, '', ${node.id}, ${node.path}, platform.today(), platform.today()
     where not exists (select from cases.turn where county = ${county} and case_id = ${id} and node_id = ${node.id}) on conflict do nothing`)
 
 /** Ends that for all of them. */
-export const stopLooking = (ctx: Context, { county, id }: Pick<Whole, 'county' | 'id'>): Promise<unknown> =>
+export const stopLooking = (ctx: Context, { county, id }: Pick<CaseDetail, 'county' | 'id'>): Promise<unknown> =>
   ctx.query(sql`delete from cases.turn where county = ${county} and case_id = ${id} and side = ''`)

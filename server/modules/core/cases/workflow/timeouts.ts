@@ -9,7 +9,7 @@ import { handOverRest } from './reassign.ts'
 import { move, reckonAgain, tellMoved } from './applyStep.ts'
 import { handsIn, placeFor } from './parties.ts'
 import { followOffices } from './assignments.ts'
-import { readWhole, type Whole } from '../caseDetail.ts'
+import { readCaseDetail, type CaseDetail } from '../caseDetail.ts'
 
 const atOnce = 100
 
@@ -53,7 +53,7 @@ export const keepMinutes = (services: Services): Job => ({
         where county = ${county} and id = ${id} and due_at <= ${ctx.now} returning id`
       await within(async (ctx) => {
         // Whoever answers in this very minute is not told on.
-        const whole = await readWhole(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
+        const whole = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
         if ((await ctx.query(passed(ctx))).length === 0) return
         await raise(ctx, whole, await justLate(ctx, whole))
         if (clocksOf(whole.defined, whole.life).length === 0) await mark(ctx, [whole], sql`closed_on is null and not late`)
@@ -67,7 +67,7 @@ export const keepMinutes = (services: Services): Job => ({
 })
 
 /** Sides whose minutes have run out, and of which nobody above has heard: they have one turn only. */
-async function justLate(ctx: Context, { county, id }: Whole): Promise<string[]> {
+async function justLate(ctx: Context, { county, id }: CaseDetail): Promise<string[]> {
   const late = await ctx.query(sql<{ side: string }>`
     select side from cases.turn where county = ${county} and case_id = ${id} and done_on is null group by side having count(*) = 1 and min(due_at) <= ${ctx.now}`)
   return late.map(({ side }) => side)
@@ -75,7 +75,7 @@ async function justLate(ctx: Context, { county, id }: Whole): Promise<string[]> 
 
 /** What follows from the time, or from offices that have changed. */
 async function look(ctx: Context, services: Services, { county, id }: Found): Promise<void> {
-  const whole = await readWhole(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
+  const whole = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
   const today = dayOf(ctx.now)
   const due = dueHere(whole.defined, whole.life)
   const waits = [...waitsFor(whole.defined, whole.life).keys()].map((side) => ({
@@ -107,7 +107,7 @@ export async function openAt(ctx: Context, { id }: { id: string }): Promise<Open
 }
 
 /** Does it wait at an organisation that has ended? */
-async function waitsWhereNobodyIs(ctx: Context, { county, id }: Whole): Promise<boolean> {
+async function waitsWhereNobodyIs(ctx: Context, { county, id }: CaseDetail): Promise<boolean> {
   const turns = await ctx.query(sql<{ nodeId: string }>`
     select node_id from cases.turn where county = ${county} and case_id = ${id} and done_on is null and not raised and node_id is not null`)
   const places = await findPlaces(
@@ -139,7 +139,7 @@ async function mark(ctx: Context, some: readonly Found[], passed: RawBuilder<unk
  * comes to their organisation, and what an organisation has not done to its superior; there it stays.
  * @returns did anything rise?
  */
-async function raise(ctx: Context, whole: Whole, sides: readonly string[]): Promise<boolean> {
+async function raise(ctx: Context, whole: CaseDetail, sides: readonly string[]): Promise<boolean> {
   const { county, id, defined, life } = whole
   const today = dayOf(ctx.now)
   let isRaised = false
@@ -159,7 +159,7 @@ async function raise(ctx: Context, whole: Whole, sides: readonly string[]): Prom
 }
 
 /** Who has it next, when nobody on this side has acted in time. */
-async function aboveOf(ctx: Context, whole: Whole, name: string, steps: readonly string[]): Promise<Office | undefined> {
+async function aboveOf(ctx: Context, whole: CaseDetail, name: string, steps: readonly string[]): Promise<Office | undefined> {
   const { county, id, defined, offices, organisationId } = whole
   const side = defined.sides[name]
   if (side === 'applicant') return undefined

@@ -2,12 +2,12 @@
 import { agenciesAbove } from '#modules/directory/agencies'
 import { another } from '#modules/directory/organisations'
 import { nameDots } from '#modules/directory/members'
-import { type Context, DomainError, type Hands, isOneOf, type Sentence, sql, wrong } from '#platform'
+import { type Context, DomainError, type Contributors, isOneOf, type LocalizedText, sql, validationError } from '#platform'
 import {
-  amiss,
+  findViolation,
   asked as askedIn,
   type Answers,
-  type Carried,
+  type CompiledCondition,
   chosenIn,
   dueAfter,
   type Form,
@@ -19,9 +19,9 @@ import {
   timeOf,
 } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
-import { dayOf, everywhere } from '#rules'
+import { dayOf, nationalDefault } from '#rules'
 import { handsIn, handsOf, isDecision, ownersOf, recusedIn } from './parties.ts'
-import { type EntryRow, lifeOf, type Whole } from '../caseDetail.ts'
+import { type EntryRow, lifeOf, type CaseDetail } from '../caseDetail.ts'
 import type { Taken } from './applyStep.ts'
 
 /**
@@ -29,32 +29,32 @@ import type { Taken } from './applyStep.ts'
  * @throws DomainError INVALID with the question that is answered wrongly
  */
 export function refuseAmiss(
-  defined: Procedure<Carried>,
+  defined: Procedure<CompiledCondition>,
   side: string,
-  form: Form<Carried>,
+  form: Form<CompiledCondition>,
   answers: Answers,
   today?: string,
   before?: Answers,
 ): void {
-  const fault = amiss(form, answers, { today, byOffice: isOffice(defined.sides[side]) }, before) ?? tooFar(form, answers, today)
-  if (fault !== undefined) throw wrong('INVALID', `body.answers.${fault.key}`, fault.sentence.zh, fault.sentence.en)
+  const fault = findViolation(form, answers, { today, byOffice: isOffice(defined.sides[side]) }, before) ?? tooFar(form, answers, today)
+  if (fault !== undefined) throw validationError('INVALID', `body.answers.${fault.key}`, fault.sentence.zh, fault.sentence.en)
 }
 
 /** What only a clerk is asked, nobody says of their own case. @throws DomainError INVALID */
-export function refuseAwayFromCounter(form: Form<Carried>, answers: Answers): void {
+export function refuseAwayFromCounter(form: Form<CompiledCondition>, answers: Answers): void {
   const key = Object.keys(given(form, answers)).find((one) => form[one]?.atCounter === true)
   if (key !== undefined)
-    throw wrong('INVALID', `body.answers.${key}`, '这一项只在窗口填写，请去掉。', 'Only a counter answers this; leave it out.')
+    throw validationError('INVALID', `body.answers.${key}`, '这一项只在窗口填写，请去掉。', 'Only a counter answers this; leave it out.')
 }
 
 /** A day that lies further from today than its rule allows. It is judged here, since phones do not carry the rules. */
-function tooFar(form: Form<Carried>, answers: Answers, today: string | undefined): ReturnType<typeof amiss> {
+function tooFar(form: Form<CompiledCondition>, answers: Answers, today: string | undefined): ReturnType<typeof findViolation> {
   for (const [key, { within }] of askedIn(form, answers)) {
     const day = answers[key]
     if (within === undefined || today === undefined || typeof day !== 'string') continue
-    const time = timeOf(within, { ...everywhere, on: today })
+    const time = timeOf(within, { ...nationalDefault, on: today })
     const [first, last] = day < today ? [day, today] : [today, day]
-    if (last <= (dueAfter(first, time, [], everywhere.at)?.day ?? last)) continue
+    if (last <= (dueAfter(first, time, [], nationalDefault.at)?.day ?? last)) continue
     const { zh, en } = timeInWords(time)
     return { key, sentence: { zh: `离今天超过${zh}了，请核对年份`, en: `This is more than ${en} from today; check the year` } }
   }
@@ -66,7 +66,7 @@ async function asOnePerson(ctx: Context, rows: readonly EntryRow[]): Promise<Ent
   const { id } = ctx.account
   const others = [...new Set(rows.flatMap(({ accountId }) => (accountId === null || accountId === id ? [] : [accountId])))]
   if (others.length === 0) return [...rows]
-  const me: Hands = { accounts: [id] }
+  const me: Contributors = { accounts: [id] }
   const same = await ctx.query(
     sql<{ id: string }>`select a.id from platform.account a where a.id = any(${others}::uuid[]) and ${isOneOf(me)}`,
   )
@@ -83,7 +83,7 @@ const beside = ` \t\u3000\u00a0。-_,，、${nameDots}`
  */
 export async function refuseOwn(
   ctx: Context,
-  whole: Whole,
+  whole: CaseDetail,
   decides: boolean,
   act: Pick<Taken, 'step' | 'side'> = { step: '', side: '' },
 ): Promise<void> {
@@ -106,9 +106,9 @@ export async function refuseOwn(
 /** The refusal, with who may do it instead where that is known. */
 async function samePerson(
   ctx: Context,
-  whole: Whole,
+  whole: CaseDetail,
   { step, side: name }: Pick<Taken, 'step' | 'side'>,
-  why: Sentence,
+  why: LocalizedText,
 ): Promise<DomainError> {
   const [office, side] = [whole.offices.get(name), whole.defined.sides[name]]
   const asked = office !== undefined && isOffice(side) && 'may' in side
@@ -119,7 +119,7 @@ async function samePerson(
 }
 
 /** @throws DomainError WRONG_STATE, SAME_PERSON with what stands in the way */
-export async function refuse(ctx: Context, whole: Whole, { step, side }: Pick<Taken, 'step' | 'side'>): Promise<void> {
+export async function refuse(ctx: Context, whole: CaseDetail, { step, side }: Pick<Taken, 'step' | 'side'>): Promise<void> {
   if (whole.keySealed === null) throw new DomainError('ENDED')
   const { each, notWhoDid, unless, recuses } = whole.defined.steps[step] ?? {}
   if (unless !== undefined) await refuseWhileOpen(ctx, whole, unless)
@@ -135,7 +135,7 @@ export async function refuse(ctx: Context, whole: Whole, { step, side }: Pick<Ta
 }
 
 /** @throws DomainError WRONG_STATE */
-async function refuseWhileOpen(ctx: Context, { id }: Whole, procedure: string): Promise<void> {
+async function refuseWhileOpen(ctx: Context, { id }: CaseDetail, procedure: string): Promise<void> {
   const others = await ctx.query(sql`select from cases.case where about_id = ${id} and procedure = ${procedure} and closed_on is null`)
   const { zh, en } = findProcedure(procedure)?.words ?? { zh: '', en: '' }
   if (others.length === 0) return

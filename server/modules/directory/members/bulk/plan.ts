@@ -4,7 +4,7 @@ import type { RowProblem } from '#contract/administration/imports'
 import { type MemberDate, memberDates, MemberInput, standingItems } from '#contract/directory/members'
 import { plainItems } from '#contract/membership/national'
 import { seatsOf, superiorsOf } from '#modules/directory/organisations'
-import { type Context, DomainError, inLanguage, type Node, type Sentence, type Services } from '#platform'
+import { type Context, DomainError, inLanguage, type Node, type LocalizedText, type Services } from '#platform'
 import { checkIdentityNumber, dayOf, maskIdentity, maskPhone } from '#rules'
 import { checkDates } from '../dates.ts'
 import { plain } from '../list.ts'
@@ -36,7 +36,7 @@ export type Plan = { problems: RowProblem[] } & (
 const error = (field: string | null, zh: string, en: string): RowProblem => ({ severity: 'error', field, message: { zh, en } })
 const warning = (field: string | null, zh: string, en: string): RowProblem => ({ ...error(field, zh, en), severity: 'warning' })
 const failed = (...problems: RowProblem[]): Plan => ({ outcome: 'failed', problems })
-const fieldError = (field: string, message: Sentence | string) => error(field, inLanguage(message, 'zh'), inLanguage(message, 'en'))
+const fieldError = (field: string, message: LocalizedText | string) => error(field, inLanguage(message, 'zh'), inLanguage(message, 'en'))
 
 const isMonth = (date: string | null | undefined): boolean => date?.length === 7
 const firstDay = (date: string): string => (isMonth(date) ? `${date}-01` : date)

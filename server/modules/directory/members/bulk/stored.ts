@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { MemberInput } from '#contract/directory/members'
 import { holds } from '#contract/roles'
-import { attempt, type Context, DomainError, refuseSpent, type Secrets, sql } from '#platform'
+import { rateLimit, type Context, DomainError, assertWithinRateLimit, type Secrets, sql } from '#platform'
 import { plain } from '../list.ts'
 import type { MonthOnly } from '../monthOnly.ts'
 
@@ -96,15 +96,15 @@ export async function findRegisteredElsewhere(
   if (numbers.length === 0) return new Set()
   const limit = holds(ctx.post.role, 'change:organisation') ? 200 : 10
   const importer = secrets.passing('account', ctx.account.id)
-  if (!(await isWithinLimit(refuseSpent(ctx, 'import-taken', importer, limit + 1, daySeconds)))) return undefined
+  if (!(await isWithinLimit(assertWithinRateLimit(ctx, 'import-taken', importer, limit + 1, daySeconds)))) return undefined
   const hashes = numbers.flatMap((number) => secrets.lookups('identity', number).map((hash) => ({ hash, number })))
   const hits = await ctx.query(sql<{ identityHash: Buffer; id: string; county: string }>`
     select identity_hash, id, county from members.registered_numbers(${hashes.map(({ hash }) => hash)}::bytea[])`)
   for (const { id, county } of hits) {
-    const isCounted = !(await isWithinLimit(attempt(ctx, 'import-seen', secrets.passing('seen', ctx.account.id + id), 1, daySeconds)))
+    const isCounted = !(await isWithinLimit(rateLimit(ctx, 'import-seen', secrets.passing('seen', ctx.account.id + id), 1, daySeconds)))
     if (isCounted) continue
     ctx.audit({ operation: 'members.putMember', county, subjectId: id, rows: 0 })
-    if (!(await isWithinLimit(attempt(ctx, 'import-taken', importer, limit, daySeconds)))) return undefined
+    if (!(await isWithinLimit(rateLimit(ctx, 'import-taken', importer, limit, daySeconds)))) return undefined
   }
   return new Set(hashes.filter(({ hash }) => hits.some(({ identityHash }) => identityHash.equals(hash))).map(({ number }) => number))
 }

@@ -1,5 +1,5 @@
 /** Names of invented people, by people (民族, GB/T 3304), and which peoples live where. */
-import type { Dice } from '#rules'
+import type { SeededRandom } from '#rules'
 import type { Gender } from './sketch.ts'
 
 const split = (lists: Record<string, string>): Readonly<Record<string, readonly string[]>> =>
@@ -37,7 +37,7 @@ const peoplesOf: Readonly<Record<string, string>> = {
 }
 const elsewhere = '01 66, 07 14, 14 7, 16 6, 18 4, 08 3'
 
-export function peopleIn(county: string, dice: Dice): string {
+export function peopleIn(county: string, dice: SeededRandom): string {
   let left = dice.below(100)
   for (const people of (peoplesOf[county] ?? elsewhere).split(', ')) {
     const [code = '', share] = people.split(' ')
@@ -48,7 +48,7 @@ export function peopleIn(county: string, dice: Dice): string {
 }
 
 /** A name as that people gives it. */
-export function nameOf(ethnicity: string, gender: Gender, dice: Dice): string {
+export function nameOf(ethnicity: string, gender: Gender, dice: SeededRandom): string {
   const surname = dice.of(surnames[ethnicity] ?? [])
   if (gender === '1' && (ethnicity === '16' || ethnicity === '07') && dice.permille(160)) return `${surname}阿${dice.of(afterA)}`
   const characters = given[gender] ?? []

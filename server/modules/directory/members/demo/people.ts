@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { MemberInput } from '#contract/directory/members'
 import { demoId } from '#modules/directory/organisations'
-import { addDays, addYears, checkCharacter, Dice, everywhere, rule } from '#rules'
+import { addDays, addYears, checkCharacter, SeededRandom, nationalDefault, rule } from '#rules'
 import { borderVillage, borderVillageName, floating, leading } from './known.ts'
 import { nameOf, peopleIn } from './names.ts'
 import type { Gender, Sketch } from './sketch.ts'
@@ -21,7 +21,7 @@ export interface DemoBranch {
 }
 
 /** From so many full members on a branch has a committee. */
-const committeeFrom = () => Number(rule('ORG-COMMITTEE-MIN', everywhere).params['min'])
+const committeeFrom = () => Number(rule('ORG-COMMITTEE-MIN', nationalDefault).params['min'])
 
 type Work = 'village' | 'community' | 'highway' | 'away'
 
@@ -44,7 +44,7 @@ const workIn = (name: string): Work =>
   name.includes('公路') ? 'highway' : name.includes('流动') ? 'away' : name.includes('村') ? 'village' : 'community'
 
 /** How many belong to the branch: a few far too small or too large, so that thresholds warn. */
-function sizeOf(dice: Dice): number {
+function sizeOf(dice: SeededRandom): number {
   const throwOf = dice.below(1000)
   if (throwOf < 12) return 2
   if (throwOf < 90) return 3 + dice.below(4)
@@ -62,7 +62,7 @@ export function impossibleNumber(n: number, gender: Gender): string {
 /** The members of a branch, those with seats first. `numberFrom` counts the members of the whole demo, so that no number comes twice. */
 export function membersOf(branch: DemoBranch, numberFrom: number, today: string): DemoMember[] {
   if (branch.name === borderVillageName) return borderVillage.map((known, n) => finish(branch, n, numberFrom, today, known))
-  const dice = new Dice(branch.id)
+  const dice = new SeededRandom(branch.id)
   const size = branch.name.includes('流动') ? 5 : sizeOf(dice)
   const people = Array.from({ length: size }, (_, n) => invent(branch, n, size, dice, today))
   const leaders = leading[branch.name] ?? []
@@ -72,7 +72,7 @@ export function membersOf(branch: DemoBranch, numberFrom: number, today: string)
 
 const twoDigits = (n: number) => String(n).padStart(2, '0')
 
-function invent(branch: DemoBranch, n: number, size: number, dice: Dice, today: string): Sketch {
+function invent(branch: DemoBranch, n: number, size: number, dice: SeededRandom, today: string): Sketch {
   const work = workIn(branch.name)
   const gender: Gender = dice.permille(640) ? '1' : '2'
   const ethnicity = peopleIn(branch.county, dice)
@@ -98,7 +98,7 @@ function invent(branch: DemoBranch, n: number, size: number, dice: Dice, today: 
 }
 
 /** Admitted within the last year, and young. */
-function newcomer(dice: Dice, today: string, year: number): Pick<Sketch, 'stage' | 'joinedOn' | 'bornOn'> {
+function newcomer(dice: SeededRandom, today: string, year: number): Pick<Sketch, 'stage' | 'joinedOn' | 'bornOn'> {
   return {
     stage: 'PROBATIONARY',
     joinedOn: addDays(today, -20 - dice.below(320)),
@@ -107,7 +107,7 @@ function newcomer(dice: Dice, today: string, year: number): Pick<Sketch, 'stage'
 }
 
 /** A few work away, fewer have been lost sight of, very few have no vote for a time. */
-function whereabouts(dice: Dice, today: string): Partial<Sketch> {
+function whereabouts(dice: SeededRandom, today: string): Partial<Sketch> {
   const throwOf = dice.below(1000)
   if (throwOf < 70)
     return {

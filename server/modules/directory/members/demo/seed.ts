@@ -2,7 +2,7 @@
 import { demoId, findNode, findTerm, type Kind, listNodes, type SeatHeld, setSeats } from '#modules/directory/organisations'
 import { spellPerson } from '#modules/directory/areas'
 import { type Context, insert, type Node, type Services, sql } from '#platform'
-import { dayOf, everywhere, rule } from '#rules'
+import { dayOf, nationalDefault, rule } from '#rules'
 import { type DemoMember, membersOf } from './people.ts'
 import { sealPersonal } from '../personal.ts'
 import { isInFile } from '../standing.ts'
@@ -98,7 +98,7 @@ async function fillSeats(ctx: Context, branches: readonly Pick<Branch, 'id' | 'm
 /** A committee of three or five from so many full members on, as ORG-COMMITTEE-MIN says; below that a secretary only (ORG-NO-COMMITTEE). */
 function seatsFor(members: readonly DemoMember[], from: string): SeatHeld[] {
   const full = members.filter(isFull)
-  const { min, seats } = rule('ORG-COMMITTEE-MIN', everywhere).params as { min: number; seats: { min: number; max: number } }
+  const { min, seats } = rule('ORG-COMMITTEE-MIN', nationalDefault).params as { min: number; seats: { min: number; max: number } }
   const roles: readonly SeatHeld['role'][] =
     full.length < min
       ? ['书记']

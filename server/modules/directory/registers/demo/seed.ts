@@ -4,7 +4,7 @@ import { demoId } from '#modules/directory/organisations'
 import { type Context, type Node, type Services, sql } from '#platform'
 import type { Answers } from '#procedures'
 import { findRegister } from '#procedures/definitions'
-import { addDays, dayInWords, dayOf } from '#rules'
+import { addDays, formatDay, dayOf } from '#rules'
 import { demoGrids } from './data.ts'
 import { write } from '../write.ts'
 
@@ -108,7 +108,7 @@ export async function seed(ctx: Context, services: Pick<Services, 'forget'>): Pr
         const [who = '', leader = ''] = [onDuty[n % onDuty.length], leaders[n % leaders.length]]
         return [
           offices.get(agencyId(code)),
-          { name: `${dayInWords(day).zh}夜班`, who, leader, phone: '0870-0000110' },
+          { name: `${formatDay(day).zh}夜班`, who, leader, phone: '0870-0000110' },
           addDays(day, 1),
         ] as const
       }),

@@ -2,7 +2,18 @@
 import { ages, type decideAge as deciding, type getArchive } from '#contract/intranet/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
-import { type Call, cannot, type Context, insert, type Node, sentAgain, sql, type TasksOf, update, wrong } from '#platform'
+import {
+  type Call,
+  domainError,
+  type Context,
+  insert,
+  type Node,
+  checkIdempotency,
+  sql,
+  type TasksOf,
+  update,
+  validationError,
+} from '#platform'
 import { dayOf, reckonAge } from '#rules'
 import { at, factsOf, getFile, isNear, keepWording } from '../file.ts'
 import type { Paper } from './papers.ts'
@@ -54,12 +65,12 @@ export async function decideAge(ctx: Context, { node, params, body }: Call<typeo
   const { county } = node
   await getFile(ctx, node, cadreId, true)
   const before = await ctx.find(sql<Ruling>`select cadre_id, age, day, reason from cadres.ruling where county = ${county} and id = ${id}`)
-  if (sentAgain(before, { cadreId }, body) !== undefined) return
+  if (checkIdempotency(before, { cadreId }, body) !== undefined) return
   const { state, considered, fact } = (await reckoning(ctx, node, [cadreId]))(cadreId).find(({ age }) => age === body.age) ?? {}
   if (state !== 'CONFLICT' && state !== 'DECIDED')
-    throw cannot('NO_CONFLICT', '这一项的记载没有不一致，不用认定。', 'The papers do not differ on this: there is nothing to decide.')
-  if (fact === undefined) throw cannot('NO_CONFLICT', '请先登记基本情况，再来认定。', 'Write down the particulars first, then decide.')
-  if (body.day > dayOf(ctx.now)) throw wrong('INVALID', 'body.day', '认定的日期不能晚于今天。', 'The day cannot lie after today.')
+    throw domainError('NO_CONFLICT', '这一项的记载没有不一致，不用认定。', 'The papers do not differ on this: there is nothing to decide.')
+  if (fact === undefined) throw domainError('NO_CONFLICT', '请先登记基本情况，再来认定。', 'Write down the particulars first, then decide.')
+  if (body.day > dayOf(ctx.now)) throw validationError('INVALID', 'body.day', '认定的日期不能晚于今天。', 'The day cannot lie after today.')
   const byName = ctx.account.name
   await ctx.query(insert('cadres.ruling', { ...at(node), ...body, id, cadreId, considered, byName }))
   if (fact.answers[body.age] !== body.day) {

@@ -1,10 +1,10 @@
 /** 干部人事档案目录, the sheet that lies first in the folder. */
 import { paperClasses } from '#contract/intranet/dossier'
-import { centred, fonts, note, Sheet } from '#modules/portal/papers'
+import { centred, fonts, note, PdfDocument } from '#modules/portal/papers'
 import type { Paper } from './papers.ts'
 
 export async function catalogueAsPdf(name: string, papers: readonly Paper[], watermark: string, at: Date): Promise<Buffer> {
-  const sheet = new Sheet(await fonts(), { title: '干部人事档案目录', foot: watermark, at })
+  const sheet = new PdfDocument(await fonts(), { title: '干部人事档案目录', foot: watermark, at })
   sheet.title('干部人事档案目录')
   sheet.centred(`${name}　共 ${papers.length} 份 ${papers.reduce((sum, { pages }) => sum + pages, 0)} 页`, note)
   sheet.gap(8)

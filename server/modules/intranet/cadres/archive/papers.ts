@@ -6,17 +6,17 @@ import { paperClasses } from '#contract/intranet/dossier'
 import { holds } from '#contract/roles'
 import {
   type Call,
-  cannot,
+  domainError,
   type Context,
   DomainError,
   type Node,
   put,
   save,
-  sentAgain,
+  checkIdempotency,
   type Services,
   sql,
-  type Within,
-  wrong,
+  type RunInTransaction,
+  validationError,
 } from '#platform'
 import { dayOf } from '#rules'
 import { getFile } from '../file.ts'
@@ -41,12 +41,12 @@ export async function putPaper(ctx: Context, { node, params, body }: Call<typeof
   await getFile(ctx, node, cadreId, true)
   const before = await ctx.find(sql<Paper & { cadreId: string; struck: boolean }>`
     select ${columns}, cadre_id, struck from cadres.paper where county = ${county} and id = ${id} for update`)
-  if (sentAgain(before, { cadreId, struck: false }, said, version) !== undefined) return
+  if (checkIdempotency(before, { cadreId, struck: false }, said, version) !== undefined) return
   if (said.formedOn > dayOf(ctx.now))
-    throw wrong('INVALID', 'body.formedOn', '材料形成时间不能晚于今天。', 'A paper cannot have been formed after today.')
+    throw validationError('INVALID', 'body.formedOn', '材料形成时间不能晚于今天。', 'A paper cannot have been formed after today.')
   const later = Object.entries(said.states).find(([, says]) => says > said.formedOn)
   if (later !== undefined)
-    throw wrong(
+    throw validationError(
       'INVALID',
       `body.states.${later[0]}`,
       '材料记载的时间不能晚于材料形成的时间。',
@@ -54,12 +54,17 @@ export async function putPaper(ctx: Context, { node, params, body }: Call<typeof
     )
   const isOwnFact = sql`select from cadres.fact where county = ${county} and id = ${said.factId} and cadre_id = ${cadreId}`
   if (said.factId !== null && said.factId !== before?.factId && (await ctx.find(isOwnFact)) === undefined)
-    throw wrong('INVALID', 'body.factId', '这份档案里没有这一项，请从列表里选。', 'This file has no such fact: choose from the list.')
+    throw validationError(
+      'INVALID',
+      'body.factId',
+      '这份档案里没有这一项，请从列表里选。',
+      'This file has no such fact: choose from the list.',
+    )
   // Otherwise a conflict could be typed away, or another paper made the earliest.
   const stated = Object.entries(before?.states ?? {})
   const isRestated = stated.some(([age, says]) => said.states[age as keyof Paper['states']] !== says)
   if (stated.length > 0 && (isRestated || before?.formedOn !== said.formedOn) && !holds(ctx.post.role, 'decide:personnel', true))
-    throw cannot(
+    throw domainError(
       'DECIDED',
       '这份材料是“三龄”的依据，它记载的时间和形成时间请负责人更正。',
       'This paper proves one of the three ages: a head corrects what it states and when it was formed.',
@@ -67,7 +72,12 @@ export async function putPaper(ctx: Context, { node, params, body }: Call<typeof
   const { last } = await ctx.get(sql<{ last: number }>`
     select coalesce(max(page), 0) as last from cadres.scan where county = ${county} and paper_id = ${id}`)
   if (said.pages < last)
-    throw wrong('INVALID', 'body.pages', `已经扫描到第 ${last} 页，页数不能更少。`, `Page ${last} is scanned: it cannot have fewer.`)
+    throw validationError(
+      'INVALID',
+      'body.pages',
+      `已经扫描到第 ${last} 页，页数不能更少。`,
+      `Page ${last} is scanned: it cannot have fewer.`,
+    )
   await ctx.query(save('cadres.paper', before, { county, id }, said, { nodeId: node.id, path: node.path, cadreId }))
   ctx.happened('cadres.paper.saved', node, cadreId)
 }
@@ -89,7 +99,7 @@ export async function findScan(ctx: Context, { node, params, query: { page } }: 
     select p.pages, s.file_id from cadres.paper p left join cadres.scan s on s.county = p.county and s.paper_id = p.id and s.page = ${page}
     where p.county = ${node.county} and p.id = ${params.paperId} and p.cadre_id = ${params.cadreId} and not p.struck`)
   if (page > pages)
-    throw wrong(
+    throw validationError(
       'INVALID',
       'query.page',
       `目录里这份材料只有 ${pages} 页，请先更正页数。`,
@@ -99,7 +109,7 @@ export async function findScan(ctx: Context, { node, params, query: { page } }: 
 }
 
 /** The same picture again changes nothing; another takes the place of the one before. */
-export async function putScan({ files }: Services, call: Call<typeof contract.putScan>, within: Within): Promise<void> {
+export async function putScan({ files }: Services, call: Call<typeof contract.putScan>, within: RunInTransaction): Promise<void> {
   const { node, params, query } = call
   const held = async (ctx: Context, lock = false) => (await getFile(ctx, node, params.cadreId, lock), findScan(ctx, call))
   await within(held)

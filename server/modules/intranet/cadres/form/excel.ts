@@ -1,7 +1,7 @@
 /** The form as one sheet that prints on two A4 pages. Its columns and rows are the edges of the boxes; every text is a text, never a formula. */
 import exceljs from 'exceljs'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
-import { outsideTransactions } from '#platform'
+import { assertNoTransaction } from '#platform'
 import type { ApprovalForm } from './content.ts'
 import { type Area, layOut, photoArea, side } from './layout.ts'
 
@@ -14,7 +14,7 @@ const thin = { style: 'thin' } as const
 
 /** @throws FORM_TOO_FULL */
 export async function formAsExcel(form: ApprovalForm, watermark: string): Promise<Buffer> {
-  outsideTransactions('a paper')
+  assertNoTransaction('a paper')
   const sides = layOut(form, watermark)
   const below = <A extends Area>(areas: A[], n: number) => areas.map((area) => ({ ...area, y: area.y + n * side.height }))
   const boxes = sides.flatMap((one, n) => below(one.boxes, n))

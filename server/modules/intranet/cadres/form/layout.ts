@@ -3,7 +3,7 @@
  * fitted: what does not fit in the smallest type is refused by the name of its field, never cut. Lengths are in points.
  */
 import { breakLines } from '#modules/portal/papers'
-import { cannot } from '#platform'
+import { domainError } from '#platform'
 import { yearsOld } from '#rules'
 import { type ApprovalForm, type CareerLine, dotted, isMonth, periodOf, type Relative, type Schooling } from './content.ts'
 
@@ -45,7 +45,7 @@ const heightOf = (text: string, size: number, width: number) =>
   lead
 
 const tooLong = (field: string) =>
-  cannot(
+  domainError(
     'FORM_TOO_FULL',
     `“${field}”的内容用最小的字也排不进任免审批表，请精简后再生成。`,
     `“${field}” does not fit the form even in the smallest type. Shorten it and try again.`,

@@ -1,7 +1,7 @@
 /** `.lrmx`, the XML of 任免审批表编辑器, in which offices hand forms to each other. Its elements are named in pinyin. */
 import Builder from 'fast-xml-builder'
 import { XMLParser, XMLValidator } from 'fast-xml-parser'
-import { wrong } from '#platform'
+import { validationError } from '#platform'
 import { isDay } from '#rules'
 import { plainName } from '../relatives.ts'
 import { type ApprovalForm, type CareerLine, isMonth, periodOf, type Schooling } from './content.ts'
@@ -68,7 +68,7 @@ export function formAsLrmx(form: ApprovalForm, watermark: string): Buffer {
 }
 
 const unreadable = (zh: string, en: string) =>
-  wrong(
+  validationError(
     'LRMX_UNREADABLE',
     'body',
     `${zh}请用任免审批表编辑器重新保存后再导入。`,

@@ -3,7 +3,7 @@ import { buffer } from 'node:stream/consumers'
 // oxlint-disable-next-line import/no-named-as-default -- its types know only the default
 import PDFDocument from 'pdfkit'
 import { fonts, naturalWidth, Pen } from '#modules/portal/papers'
-import { outsideTransactions } from '#platform'
+import { assertNoTransaction } from '#platform'
 import type { ApprovalForm } from './content.ts'
 import { type Box, layOut, lead, padding, photoArea, side } from './layout.ts'
 
@@ -11,7 +11,7 @@ const page = { width: 595.28, height: 841.89 } as const
 
 /** @throws FORM_TOO_FULL */
 export async function formAsPdf(form: ApprovalForm, watermark: string): Promise<Buffer> {
-  outsideTransactions('a paper')
+  assertNoTransaction('a paper')
   const letters = await fonts()
   // A letter that no font has is spelt out, and needs its room.
   const sides = layOut(form, watermark, letters.spelt)

@@ -1,11 +1,11 @@
 /** The photo of the form. */
 import sharp from 'sharp'
-import { type Context, type Node, outsideTransactions, put, sql, wrong } from '#platform'
+import { type Context, type Node, assertNoTransaction, put, sql, validationError } from '#platform'
 
 /** 35 by 49 mm at 300 dpi, drawn anew so that nothing but a picture is kept. Only a JPEG or PNG is opened at all. @throws DomainError FILE_NOT_READABLE */
 export async function asPortrait(bytes: unknown): Promise<Buffer> {
-  outsideTransactions('a picture')
-  const refused = wrong(
+  assertNoTransaction('a picture')
+  const refused = validationError(
     'FILE_NOT_READABLE',
     'body',
     '照片打不开，请用完整的 JPG 或 PNG 图片。',

@@ -6,7 +6,7 @@ import { createHash, randomUUID } from 'node:crypto'
 import { segmentKinds } from '#contract/party-life/meetings'
 import { listAway } from '#modules/directory/members'
 import { heldSegments } from '#modules/party-life/meetings'
-import { demoId, findNode, seatsOf, superiorsOf, trailOf } from '#modules/directory/organisations'
+import { demoId, findNode, seatsOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import { type Context, insert, type Node, type Services } from '#platform'
 import { addDays, addMonths, addYears, dayOf, type FloatAction, floatClocks, type FloatSide, type FloatState, passValidUntil } from '#rules'
 import { addKey } from '../keys.ts'
@@ -64,7 +64,7 @@ export async function seed(ctx: Context, { secrets }: Services): Promise<void> {
   const planted = people.map((person, n) => {
     const { path, organisationId, memberId } = person
     const [branch, held] = person.county.startsWith('5325') ? [jinping, heldAtJinping] : [zhaotong, heldAtZhaotong]
-    const issuer = trailOf(path, superiors).findLast(({ kind }) => kind === 'GRASSROOTS_COMMITTEE')
+    const issuer = ancestorsOf(path, superiors).findLast(({ kind }) => kind === 'GRASSROOTS_COMMITTEE')
     const contact = seats.find((seat) => seat.organisationId === organisationId && seat.role === '书记' && seat.memberId !== memberId)
     return plant(person, { host, branch, held, issuer, contact }, n, today)
   })

@@ -1,5 +1,5 @@
 /** Which gatherings each branch of the demo held, missed or has before it, and who came: fourteen months, the same on every machine. */
-import { addDays, addMonths, dayOf, Dice } from '#rules'
+import { addDays, addMonths, dayOf, SeededRandom } from '#rules'
 import type { State } from '../states.ts'
 import type { DemoBranch, DemoGathering, Kind } from './gathering.ts'
 import { rollOf, withLeave } from './roll.ts'
@@ -22,7 +22,7 @@ export interface Ways {
 
 /** Everything of one branch, oldest first. */
 export function gatheringsOf(branch: DemoBranch, now: Date, ways: Ways = { months: monthsBack, missed: 45, late: 18 }): DemoGathering[] {
-  const dice = new Dice(`${branch.id} gatherings`)
+  const dice = new SeededRandom(`${branch.id} gatherings`)
   const today = dayOf(now)
   const firstMonth = addMonths(`${today.slice(0, 7)}-01`, -ways.months)
   const habits = habitsOf(branch, dice)
@@ -47,7 +47,7 @@ export function gatheringsOf(branch: DemoBranch, now: Date, ways: Ways = { month
 }
 
 /** What stays the same in a branch: its fixed day, its hours, and whether it holds the general meeting on the theme day. */
-function habitsOf(branch: DemoBranch, dice: Dice) {
+function habitsOf(branch: DemoBranch, dice: SeededRandom) {
   const rural = branch.name.includes('村')
   return {
     themeDay: 2 + dice.below(24),
@@ -60,7 +60,7 @@ function habitsOf(branch: DemoBranch, dice: Dice) {
   }
 }
 
-function inMonth(branch: DemoBranch, habits: ReturnType<typeof habitsOf>, month: string, m: number, dice: Dice) {
+function inMonth(branch: DemoBranch, habits: ReturnType<typeof habitsOf>, month: string, m: number, dice: SeededRandom) {
   const number = Number(month.slice(5, 7))
   const theme = themes[number - 1] ?? yearly
   const isGeneral = (number - 1) % 3 === habits.generalMonth
@@ -95,7 +95,7 @@ function hold(
   topic: Topic,
   start: string,
   now: Date,
-  dice: Dice,
+  dice: SeededRandom,
   ways: Ways,
 ): DemoGathering | undefined {
   const ago = minutesBetween(Date.parse(start), now.getTime())
@@ -127,7 +127,7 @@ function hold(
   }
 }
 
-function stateOf(ago: number, missed: boolean, late: boolean, dice: Dice): State | undefined {
+function stateOf(ago: number, missed: boolean, late: boolean, dice: SeededRandom): State | undefined {
   if (ago < 0) return -ago > plannedAhead * 1440 ? undefined : -ago > announcedAhead * 1440 ? 'PLANNED' : 'NOTIFIED'
   if (missed) return dice.permille(150) ? 'CANCELLED' : undefined
   if (ago < recordedAfterMinutes) return 'IN_PROGRESS'

@@ -1,5 +1,5 @@
 /** Who came to a gathering of the demo, and why the others did not. */
-import type { Dice } from '#rules'
+import type { SeededRandom } from '#rules'
 import type { State } from '../states.ts'
 import type { Answer, DemoBranch, DemoPerson } from './gathering.ts'
 
@@ -20,7 +20,7 @@ export function rollOf(
   state: State,
   mode: string,
   few: boolean,
-  dice: Dice,
+  dice: SeededRandom,
 ): Answer[] {
   if (state === 'PLANNED' || state === 'CANCELLED') return []
   const coming = state === 'NOTIFIED' ? 0 : state === 'IN_PROGRESS' ? 550 : few ? 300 : 880

@@ -2,7 +2,7 @@
 import { rostersWithin } from '#modules/directory/members'
 import { demoId, findNode, type Kind as OrganisationKind, listNodes, seatsOf } from '#modules/directory/organisations'
 import { type Context, Scope, sql } from '#platform'
-import { addDays, dayOf, Dice } from '#rules'
+import { addDays, dayOf, SeededRandom } from '#rules'
 import { gatheringsOf, type Ways } from './calendar.ts'
 import type { DemoBranch, DemoGathering } from './gathering.ts'
 import { villageGatherings } from './village.ts'
@@ -39,7 +39,7 @@ export async function seed(ctx: Context): Promise<void> {
 /** The highway bureau assesses its offices: their records reach back to the beginning of last year, and some offices take more care than others. */
 function waysOf({ path }: DemoBranch, highways: string, now: Date): Ways | undefined {
   if (!path.startsWith(highways)) return undefined
-  const office = new Dice(path.slice(0, path.indexOf('/', highways.length)))
+  const office = new SeededRandom(path.slice(0, path.indexOf('/', highways.length)))
   return { months: 11 + Number(dayOf(now).slice(5, 7)), missed: office.of([0, 20, 50, 90, 150, 300]), late: office.of([0, 15, 60]) }
 }
 

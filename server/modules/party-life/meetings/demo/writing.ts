@@ -1,7 +1,7 @@
 /** Writes many gatherings of the demo with one statement, whole: segments with their verdicts, and attendance where names are kept. */
 import { demoId } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
-import { everywhere, type Heads, headsOf, verdictOn } from '#rules'
+import { nationalDefault, type Heads, headsOf, verdictOn } from '#rules'
 import type { DemoBranch, DemoGathering, DemoPerson } from './gathering.ts'
 
 type Verdict = Omit<ReturnType<typeof verdictOn>, 'segmentId'>
@@ -14,7 +14,7 @@ function verdictFor(kind: Verdict['kind'], counted: Heads): Verdict {
   const known = pronounced.get(key)
   if (known !== undefined) return known
   const verdict = verdictOn({ id: '', kind }, counted, {
-    ...everywhere,
+    ...nationalDefault,
     who: kind === 'COMMITTEE_MEETING' ? 'BRANCH_COMMITTEE' : 'MEMBERS',
   })
   pronounced.set(key, verdict)

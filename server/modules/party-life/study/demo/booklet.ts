@@ -1,10 +1,10 @@
 /** A booklet of one page for the demo, with its text selectable. */
 import { createRequire } from 'node:module'
 import Paper from 'pdfkit'
-import { outsideTransactions } from '#platform'
+import { assertNoTransaction } from '#platform'
 
 export async function booklet(title: string, text: string): Promise<Buffer> {
-  outsideTransactions('a booklet')
+  assertNoTransaction('a booklet')
   // Without a date of its own, so that the same demo is the same file.
   const paper = new Paper({ size: 'A5', margin: 40, info: { Title: title, CreationDate: new Date(0) } })
   const chunks: Buffer[] = []

@@ -1,7 +1,7 @@
 /** Who approves a post batch, and their task. */
 import { agenciesAbove, findPlaces } from '#modules/directory/agencies'
 import { holds } from '#contract/roles'
-import { type Other, superiorsOf, trailOf, whoElse } from '#modules/directory/organisations'
+import { type Other, superiorsOf, ancestorsOf, listAlternateApprovers } from '#modules/directory/organisations'
 import { type Context, DomainError, type Node, sql, type Task, type TasksOf } from '#platform'
 import { dayOf } from '#rules'
 
@@ -20,8 +20,8 @@ export async function getBatchNode(ctx: Context, { nodeId }: { nodeId: string })
 /** The holders of `agree:post` other than the proposer at the nearest level that has any. Those further up may approve too, but are not asked. */
 export async function listApprovers(ctx: Context, node: Node, proposerId: string): Promise<Other[]> {
   const agencies = await agenciesAbove(ctx, node.path)
-  const organisations = trailOf(node.path, await superiorsOf(ctx, [node.path])).toReversed()
-  return whoElse(ctx, { ...node, above: [...(agencies ?? []), ...organisations] }, 'agree:post', { accounts: [proposerId] })
+  const organisations = ancestorsOf(node.path, await superiorsOf(ctx, [node.path])).toReversed()
+  return listAlternateApprovers(ctx, { ...node, above: [...(agencies ?? []), ...organisations] }, 'agree:post', { accounts: [proposerId] })
 }
 
 export const approvalTasks: TasksOf = async (ctx) => {

@@ -3,34 +3,34 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { decidePostBatch, listPostBatches, listPostProposals } from '#contract/portal/postBatches'
 import { listPosts } from '#contract/portal/posts'
 import type { Role } from '#contract/roles'
-import { openTestHouse, type OpenTestHouse, type Person } from '#test-app'
-import { type Context, doPortion, inNameOf, setClock, sql, transact } from '#platform'
+import { createTestApp, type TestApp, type Person } from '#test-app'
+import { type Context, runJobBatch, onBehalfOf, setClock, sql, transact } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { addPostProposals, checkPostProposals, type PostProposal, submitPostBatch, withdrawPostProposals } from '../index.ts'
 
-let app: OpenTestHouse
+let testApp: TestApp
 let township: Person
 let department: Person
 let security: Person
 
 beforeAll(async () => {
-  app = await openTestHouse()
-  township = await app.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '李镇', phone: '13800000001' })
-  department = await app.signIn('ORG_DEPARTMENT', '甲县委', { name: '王组', phone: '13800000002' })
-  security = await app.signIn('SECURITY_ADMIN', '甲县委', { name: '赵安', phone: '13800000003' })
+  testApp = await createTestApp()
+  township = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '李镇', phone: '13800000001' })
+  department = await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '王组', phone: '13800000002' })
+  security = await testApp.signIn('SECURITY_ADMIN', '甲县委', { name: '赵安', phone: '13800000003' })
 })
-afterAll(() => app.close())
+afterAll(() => testApp.close())
 
 /** Runs work on the web side's pool, behind row-level security, as this person. */
 const actAs = <T>(person: Person, work: (ctx: Context) => Promise<T>): Promise<T> =>
-  transact(app.house.services.pool, async (ctx) => {
-    const posts = await app.house.services.identity.posts(ctx, person.accountId)
+  transact(testApp.app.services.pool, async (ctx) => {
+    const posts = await testApp.app.services.identity.posts(ctx, person.accountId)
     const { name } = await ctx.get(sql<{ name: string }>`select name from platform.account where id = ${person.accountId}`)
-    return ctx.as(inNameOf({ id: person.accountId, name, posts }, posts[0]), work)
+    return ctx.as(onBehalfOf({ id: person.accountId, name, posts }, posts[0]), work)
   })
 
 const post = (name: string, phone: string, role: Role = 'RECORDER', at = '甲村党支部'): PostProposal => ({
-  node: app.node(at),
+  node: testApp.node(at),
   role,
   name,
   phone,
@@ -39,7 +39,7 @@ const post = (name: string, phone: string, role: Role = 'RECORDER', at = '甲村
 const propose = (person: Person, proposals: PostProposal[]) =>
   actAs(person, async (ctx) => {
     const id = randomUUID()
-    const results = await addPostProposals(ctx, app.house.services, { id, title: '岗位.xlsx', node: ctx.post.node }, proposals)
+    const results = await addPostProposals(ctx, testApp.app.services, { id, title: '岗位.xlsx', node: ctx.post.node }, proposals)
     return { id, results, ids: results.flatMap((result) => result.id ?? []), next: await submitPostBatch(ctx, id) }
   })
 
@@ -47,8 +47,8 @@ const approve = (person: Person, postBatchId: string, excludedIds: string[] = []
   person.call(decidePostBatch, { params: { postBatchId }, body: { approved: true, excludedIds } })
 const statesOf = async (batchId: string) => (await security.call(listPostProposals, { query: { batchId } })).items.map(({ state }) => state)
 const holdersAt = async (name: string) =>
-  (await security.call(listPosts, { params: { organisationId: app.node(name).id } })).items.map(({ personName }) => personName)
-const taskKinds = (person: Person) => actAs(person, async (ctx) => (await app.house.services.tasks(ctx)).map(({ kind }) => kind))
+  (await security.call(listPosts, { params: { organisationId: testApp.node(name).id } })).items.map(({ personName }) => personName)
+const taskKinds = (person: Person) => actAs(person, async (ctx) => (await testApp.app.services.tasks(ctx)).map(({ kind }) => kind))
 
 test('a committee administrator’s batch is approved once by the county, without the rows left out or the approver’s own', async () => {
   const rows = [post('刀建国', '13900000001', 'BRANCH_SECRETARY'), post('白玉', '13900000002'), post('王组', '13800000002')]
@@ -71,7 +71,7 @@ test('a committee administrator’s batch is approved once by the county, withou
   expect(await statesOf(id)).toEqual(['GRANTED', 'EXCLUDED', 'FAILED'])
   const again = await security.refusal(decidePostBatch, { params: { postBatchId: id }, body: { approved: false, reason: '有误' } })
   expect(again.code).toBe('WRONG_STATE')
-  const results = await actAs(township, (ctx) => checkPostProposals(ctx, app.house.services, rows))
+  const results = await actAs(township, (ctx) => checkPostProposals(ctx, testApp.app.services, rows))
   expect(results.map(({ outcome }) => outcome)).toEqual(['unchanged', 'unchanged', 'added'])
 })
 
@@ -79,7 +79,7 @@ test('the proposer cannot approve, another county sees nothing, and a rejected b
   const { id } = await propose(department, [post('罗文', '13900000011', 'RECORDER', '乙村党支部')])
   const decision = { params: { postBatchId: id }, body: { approved: true } }
   expect((await department.refusal(decidePostBatch, decision)).code).toBe('SAME_PERSON')
-  const outsider = await app.signIn('ORG_DEPARTMENT', '乙县委')
+  const outsider = await testApp.signIn('ORG_DEPARTMENT', '乙县委')
   expect((await outsider.refusal(decidePostBatch, decision)).code).toBe('NOT_FOUND')
   expect((await outsider.call(listPostBatches)).items).toEqual([])
   for (const table of ['identity.post_batch', 'identity.post_proposal'])
@@ -110,7 +110,7 @@ test('every separation of a single grant holds per row', async () => {
 
 test('a post that became impossible while the batch waited fails alone', async () => {
   const { id } = await propose(township, [post('冯一', '13900000031'), post('冯二', '13900000032')])
-  await app.signIn('AUDITOR', '甲县委', { name: '冯一', phone: '13900000031' })
+  await testApp.signIn('AUDITOR', '甲县委', { name: '冯一', phone: '13900000031' })
   await approve(security, id)
   expect(await statesOf(id)).toEqual(['FAILED', 'GRANTED'])
 })
@@ -119,14 +119,14 @@ test('undo removes unused posts, keeps those in use, and lets the same people be
   const rows = [post('陈一', '13900000041', 'RECORDER', '乙村党支部'), post('陈二', '13900000042', 'RECORDER', '乙村党支部')]
   const { id, ids } = await propose(township, rows)
   await approve(security, id)
-  await app.signIn('MEMBER', '甲村党支部', { phone: '13900000042' })
-  const kept = await actAs(township, (ctx) => withdrawPostProposals(ctx, app.house.services, ids))
+  await testApp.signIn('MEMBER', '甲村党支部', { phone: '13900000042' })
+  const kept = await actAs(township, (ctx) => withdrawPostProposals(ctx, testApp.app.services, ids))
   expect(kept.map((reason) => reason?.zh.includes('已登录'))).toEqual([undefined, true])
   expect(await holdersAt('乙村党支部')).toEqual(['陈二'])
 
   const second = await propose(township, rows)
   expect(second.results.map(({ outcome }) => outcome)).toEqual(['added', 'unchanged'])
-  await actAs(township, (ctx) => withdrawPostProposals(ctx, app.house.services, second.ids))
+  await actAs(township, (ctx) => withdrawPostProposals(ctx, testApp.app.services, second.ids))
   expect((await security.call(listPostBatches, { query: { state: 'WITHDRAWN' } })).items.map((batch) => batch.id)).toEqual([second.id])
 })
 
@@ -136,19 +136,20 @@ test('a batch of several portions is granted whole', async () => {
     Array.from({ length: 1100 }, (_, n) => post(`党员${n}`, `137${String(n).padStart(8, '0')}`)),
   )
   expect((await approve(security, id)).counts).toEqual([{ state: 'GRANTED', count: 1100 }])
-  await app.inside((ctx) => ctx.query(sql`update identity.post_proposal set sms_due = false where batch_id = ${id}`))
+  await testApp.inside((ctx) => ctx.query(sql`update identity.post_proposal set sms_due = false where batch_id = ${id}`))
 })
 
 test('a holder of two posts gets a notice for each and one text message', async () => {
   const { id } = await propose(township, [post('卫一', '13900000051', 'BRANCH_SECRETARY'), post('卫一', '13900000051')])
   await approve(security, id)
-  const notices = await app.inside((ctx) =>
+  const notices = await testApp.inside((ctx) =>
     ctx.query(sql`select from platform.notification n join platform.account a on a.id = n.account_id where a.name = '卫一'`),
   )
   expect(notices).toHaveLength(2)
   setClock(new Date(`${addDays(dayOf(new Date()), 1)}T09:00:00+08:00`))
-  for (const job of app.house.jobs.filter(({ name }) => name === 'identity.sendPostMessages')) await doPortion(app.house.jobsPool, job)
+  for (const job of testApp.app.jobs.filter(({ name }) => name === 'identity.sendPostMessages'))
+    await runJobBatch(testApp.app.jobsPool, job)
   await expect
-    .poll(() => app.messages.filter(({ phone }) => phone === '13900000051').map(({ text }) => text))
+    .poll(() => testApp.messages.filter(({ phone }) => phone === '13900000051').map(({ text }) => text))
     .toEqual([expect.stringContaining('甲村党支部')])
 })

@@ -1,7 +1,7 @@
 /** Approving or rejecting a post batch. */
 import type { BodyOf } from '#contract/operation'
 import type { decidePostBatch } from '#contract/portal/postBatches'
-import { addJob, cannot, type Context, type Services, sql, takeBack, tell, wrong } from '#platform'
+import { addJob, domainError, type Context, type Services, sql, retractNotifications, notifyAll, validationError } from '#platform'
 import { approvalNoticeKey, batchHref, getBatchNode, isInScope } from './approvers.ts'
 import { grantPortion, type StoredProposal } from './grant.ts'
 import { isProposer } from './read.ts'
@@ -15,7 +15,7 @@ async function approve(ctx: Context, services: Services, batchId: string, exclud
     update identity.post_proposal set state = case state when 'PENDING' then 'EXCLUDED' else state end
     where batch_id = ${batchId} and id = any(${excludedIds}::uuid[]) returning id`)
   if (excluded.length < new Set(excludedIds).size)
-    throw wrong(
+    throw validationError(
       'INVALID',
       'body.excludedIds',
       '排除的记录不属于本批次，请刷新后重试。',
@@ -51,14 +51,14 @@ export async function decideBatch(
     where id = ${batchId} and ${isInScope(ctx)} for update of b`)
   const state = approved ? 'APPROVED' : 'REJECTED'
   if (batch.isProposer)
-    throw cannot(
+    throw domainError(
       'SAME_PERSON',
       '不能审批本人提交的批次，请由另一名管理员审批。',
       'You proposed this batch. Another administrator must decide on it.',
     )
   if (batch.state === state && batch.deciderId === ctx.account.id) return
   if (batch.state !== 'PENDING')
-    throw cannot('WRONG_STATE', '该批次不是待审批状态，请刷新后查看。', 'This batch is not awaiting approval. Reload the page.')
+    throw domainError('WRONG_STATE', '该批次不是待审批状态，请刷新后查看。', 'This batch is not awaiting approval. Reload the page.')
   const node = await getBatchNode(ctx, batch)
   const granted = approved ? await approve(ctx, services, batchId, excludedIds) : 0
   if (!approved)
@@ -67,9 +67,9 @@ export async function decideBatch(
     update identity.post_batch set state = ${state}, decider_id = ${ctx.account.id}, decider_name = ${ctx.account.name},
       decided_at = ${ctx.now}, reason = ${reason} where id = ${batchId}`)
   ctx.happened(approved ? 'identity.postBatch.approved' : 'identity.postBatch.rejected', node, batchId, { rows: granted })
-  await takeBack(ctx, [approvalNoticeKey(batchId)])
+  await retractNotifications(ctx, [approvalNoticeKey(batchId)])
   const { name } = ctx.account
-  await tell(ctx, [batch.proposerId], {
+  await notifyAll(ctx, [batch.proposerId], {
     kind: 'identity.postBatch',
     title: approved
       ? { zh: '批量授岗已通过', en: 'Your post batch was approved' }

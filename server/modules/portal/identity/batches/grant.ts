@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Role } from '#contract/roles'
 import { welcomeGuests } from '#modules/party-life/floating'
-import { type Context, insert, inTurn, type Node, notify, relation, type Services, sql, takeBack } from '#platform'
+import { type Context, insert, advisoryLock, type Node, notify, relation, type Services, sql, retractNotifications } from '#platform'
 import { dayOf } from '#rules'
 import { roleNameAt } from '../posts.ts'
 import { succeedKey } from '../successors.ts'
@@ -75,7 +75,7 @@ function noticeOf(ctx: Context, { id, holder, role, node }: Row) {
 /** Checks the proposals against today's data, grants those that pass and stores each result. @returns how many were granted */
 export async function grantPortion(ctx: Context, services: Services, stored: readonly StoredProposal[]): Promise<number> {
   // Two batches approved at once could otherwise give one person two posts that exclude each other.
-  await inTurn(ctx, 'identity.grantPortion')
+  await advisoryLock(ctx, 'identity.grantPortion')
   const nodes = await services.hierarchy.findAll(ctx, new Set(stored.map(({ nodeId }) => nodeId)))
   // Undoing an import of organisations or agencies may have removed the node.
   const removed: Node = { ...ctx.post.node, ended: true }
@@ -116,7 +116,7 @@ export async function grantPortion(ctx: Context, services: Services, stored: rea
     ctx,
     granted.map((row) => noticeOf(ctx, row)),
   )
-  await takeBack(
+  await retractNotifications(
     ctx,
     granted.filter(({ role }) => role === 'BRANCH_SECRETARY').map(({ nodeId }) => succeedKey(nodeId)),
   )

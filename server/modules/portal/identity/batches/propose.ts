@@ -1,7 +1,7 @@
 /** The proposer's side of a post batch: check, add and submit. `ctx` acts as the proposer. */
 import { randomUUID } from 'node:crypto'
 import type { Words } from '#contract/vocabulary'
-import { type Context, insert, type Node, type Services, sql, tell } from '#platform'
+import { type Context, insert, type Node, type Services, sql, notifyAll } from '#platform'
 import { approvalNoticeKey, batchHref, getBatchNode, listApprovers } from './approvers.ts'
 import {
   type CheckedProposal,
@@ -89,7 +89,7 @@ export async function submitPostBatch(ctx: Context, batchId: string): Promise<{ 
   if (batch.state === 'DRAFT') {
     await ctx.query(sql`update identity.post_batch set state = 'PENDING' where id = ${batchId}`)
     ctx.happened('identity.postBatch.submitted', node, batchId, { rows: count })
-    await tell(ctx, approvers, {
+    await notifyAll(ctx, approvers, {
       kind: 'identity.toApprovePosts',
       title: { zh: `${count}个岗位待您审批`, en: `${count} posts await your approval` },
       body: { zh: `${ctx.account.name}提交了${node.name}的批量授岗。`, en: `${ctx.account.name} proposed posts for ${node.name}.` },

@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/portal/postBatches'
 import { holds } from '#contract/roles'
-import { comesAfter, type Context, isOneOf, keyOfMoment, pageBy, pageOf, type Services, sql, wrongCursor } from '#platform'
+import { afterCursor, type Context, isOneOf, keyOfMoment, pageBy, pageOf, type Services, sql, invalidCursor } from '#platform'
 import { maskPhone } from '#rules'
 import { roleNameAt } from '../posts.ts'
 import { getBatchNode, isInScope, listApprovers } from './approvers.ts'
@@ -39,7 +39,7 @@ export const getBatch = (ctx: Context, id: string): Promise<Batch> =>
 export async function listBatches(ctx: Context, { q, state, cursor, limit }: QueryOf<typeof contract.listPostBatches>) {
   const rows = await ctx.query(sql<Batch & { key: string }>`
     select ${batchColumns(ctx)}, ${keyOfMoment(sql`b.created_at`)} as key from identity.post_batch b
-    where ${isInScope(ctx)} and ${comesAfter(cursor, { at: sql`b.created_at`, id: sql`b.id` })}
+    where ${isInScope(ctx)} and ${afterCursor(cursor, { at: sql`b.created_at`, id: sql`b.id` })}
       and ${state === undefined ? sql`true` : sql`b.state = ${state}`}
       and ${q === undefined ? sql`true` : sql`strpos(concat_ws(' ', b.title, b.proposer_name, ${nodeName('b')}), ${q}) > 0`}
     order by b.created_at desc, b.id desc limit ${limit + 1}`)
@@ -52,7 +52,7 @@ export async function listProposals(
   { secrets, hierarchy, identity }: Services,
   { batchId, q, state, cursor = '0', limit }: QueryOf<typeof contract.listPostProposals>,
 ): Promise<ReturnsOf<typeof contract.listPostProposals>> {
-  if (!/^\d{1,9}$/.test(cursor)) throw wrongCursor()
+  if (!/^\d{1,9}$/.test(cursor)) throw invalidCursor()
   const batch = await getBatch(ctx, batchId)
   const stored = await ctx.get(sql<{ nodeId: string; proposerId: string }>`
     select node_id, proposer_id from identity.post_batch where id = ${batchId}`)

@@ -1,9 +1,9 @@
 import * as contract from '#contract/portal/postBatches'
-import { handle, type Handled, type Services } from '#platform'
+import { handle, type RouteHandler, type Services } from '#platform'
 import { decideBatch } from './decide.ts'
 import { getBatch, listBatches, listProposals } from './read.ts'
 
-export const batchRoutes = (services: Services): Handled[] => [
+export const batchRoutes = (services: Services): RouteHandler[] => [
   handle(contract.listPostBatches, (ctx, { query }) => listBatches(ctx, query)),
   handle(contract.listPostProposals, (ctx, { query }) => listProposals(ctx, services, query)),
   handle(contract.decidePostBatch, async (ctx, { params, body }) => {

@@ -1,7 +1,7 @@
 /** The demo's pending batch: 金水河镇 proposes a second recorder for some of its branches, and the county is to approve. */
 import { listPhones } from '#modules/directory/members'
 import { demoId } from '#modules/directory/organisations'
-import { type Context, inNameOf, Scope, type Services, sql } from '#platform'
+import { type Context, onBehalfOf, Scope, type Services, sql } from '#platform'
 import { addPostProposals, submitPostBatch } from './propose.ts'
 
 export async function seedBatch(ctx: Context, services: Services): Promise<void> {
@@ -24,7 +24,7 @@ export async function seedBatch(ctx: Context, services: Services): Promise<void>
     return node === undefined ? [] : { ...member, node, role: 'RECORDER' as const }
   })
   const batch = { id: demoId('post batch'), title: '金水河镇支部记录人增补名单.xlsx', node: post.node }
-  await ctx.as(inNameOf({ id: proposer.id, name: '周丽萍', posts: [post] }, post), async (own) => {
+  await ctx.as(onBehalfOf({ id: proposer.id, name: '周丽萍', posts: [post] }, post), async (own) => {
     await addPostProposals(own, services, batch, proposals)
     await submitPostBatch(own, batch.id)
   })

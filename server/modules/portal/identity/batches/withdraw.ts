@@ -1,7 +1,7 @@
 /** Takes proposals back when their import is undone. */
 import { apart, type Role } from '#contract/roles'
 import type { Words } from '#contract/vocabulary'
-import { type Context, forgetNotices, relation, type Services, sql, takeBack } from '#platform'
+import { type Context, deleteNotifications, relation, type Services, sql, retractNotifications } from '#platform'
 import { approvalNoticeKey, getBatchNode, isInScope } from './approvers.ts'
 
 interface Row {
@@ -65,7 +65,7 @@ export async function withdrawPostProposals(ctx: Context, services: Services, id
   const held = withdrawn.flatMap(({ id, isHeld, accountId }) => (isHeld && accountId !== null ? { id, accountId } : []))
 
   await ctx.query(sql`delete from platform.post where id = any(${held.map(({ id }) => id)}::uuid[])`)
-  await forgetNotices(
+  await deleteNotifications(
     ctx,
     held.map(({ id, accountId }) => ({ accountId, once: `identity.grantPost:${id}` })),
   )
@@ -79,7 +79,7 @@ export async function withdrawPostProposals(ctx: Context, services: Services, id
   const emptied = await ctx.query(sql<{ id: string }>`
     update identity.post_batch b set state = 'WITHDRAWN' where id = any(${batchIds}::uuid[])
       and not exists (select from identity.post_proposal where batch_id = b.id and state <> 'WITHDRAWN') returning id`)
-  await takeBack(
+  await retractNotifications(
     ctx,
     emptied.map(({ id }) => approvalNoticeKey(id)),
   )

@@ -1,5 +1,5 @@
 /** Reports of the demo in three counties, lived step by step as real ones are. */
-import { move, readWhole } from '#modules/core/cases'
+import { move, readCaseDetail } from '#modules/core/cases'
 import { demoId } from '#modules/directory/organisations'
 import { type Context, type Services, sql } from '#platform'
 import { type Answers, list, type Spot, stateOf } from '#procedures'
@@ -44,7 +44,7 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
     const number = await after(0, (then) =>
       fileReport(then, services, token, { areaCode, what, address, spot, called: '', fileIds: [], source: 'PHONE' }),
     )
-    let whole = await readWhole(ctx, services, sql`k.number = ${number}`)
+    let whole = await readCaseDetail(ctx, services, sql`k.number = ${number}`)
     const judged = { category: whole.life.answers['category'], ownership: areaCode === border ? 'COLLECTIVE' : 'PUBLIC' }
     for (const [n, [step, answers]] of [...steps, ['pass', { note: '到现场看过，已经办好。' }] as const].entries()) {
       // Some are drawn for a check.

@@ -5,7 +5,7 @@ import { Diary } from '../../../../shared/appraisal/assessments/panels/Diary.tsx
 import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { type Chosen, WithAssessment } from '../Chosen.tsx'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 
 export function DeskPage() {
   const t = useT()
@@ -18,8 +18,8 @@ export function DeskPage() {
 }
 
 function Now({ params }: Pick<Chosen, 'params'>) {
-  const asked = useOperation(getDesk, { params }, { refetchInterval: deskMilliseconds })
-  return <Answer asked={asked}>{(desk) => <Desk params={params} desk={desk} />}</Answer>
+  const request = useOperation(getDesk, { params }, { refetchInterval: deskMilliseconds })
+  return <QueryBoundary asked={request}>{(desk) => <Desk params={params} desk={desk} />}</QueryBoundary>
 }
 
-export const DiaryPage = () => <Answer asked={useOperation(listMyAssessing, {})}>{(mine) => <Diary {...mine} />}</Answer>
+export const DiaryPage = () => <QueryBoundary asked={useOperation(listMyAssessing, {})}>{(mine) => <Diary {...mine} />}</QueryBoundary>

@@ -8,7 +8,7 @@ import { useT } from '../../../../shared/appraisal/assessments/panels/translatio
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { Ask } from '../../../ui/field/Ask.tsx'
 import { Choice } from '../../../ui/field/Choice.tsx'
-import { Field, Refusal } from '../../../ui/field/Field.tsx'
+import { Field, FormError } from '../../../ui/field/Field.tsx'
 import { PersonField } from '../../../ui/field/PersonField.tsx'
 import { SomeOf } from '../../../ui/field/SomeOf.tsx'
 import type { Held, Props } from './held.tsx'
@@ -71,7 +71,7 @@ export function Inviting({ params, held, onDone }: Props & { onDone: () => void 
         </>
       )}
       <p className="quiet">{t('panels.pool.means')}</p>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
       <Button
         type="primary"
         loading={busy}
@@ -160,7 +160,7 @@ export function ExpertRecord({ params, held, expert }: Props & { expert: Held['e
       )}
       <h3>{t('panels.away.title')}</h3>
       <AwayTimes away={away} days={held.frame?.days ?? []} busy={noting.busy} onAway={(next) => note({ away: next })} />
-      <Refusal problem={noting.problem ?? declaring.problem} />
+      <FormError problem={noting.problem ?? declaring.problem} />
       {leaving ? (
         <Ask
           label={t('panels.pool.leaves')}

@@ -9,7 +9,7 @@ import { useLanguage } from '../../../../shared/i18n.ts'
 import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { DayField } from '../../../ui/field/DayField.tsx'
-import { Field, Refusal } from '../../../ui/field/Field.tsx'
+import { Field, FormError } from '../../../ui/field/Field.tsx'
 import { Asked } from '../../../ui/field/Form.tsx'
 import { NumberField } from '../../../ui/field/NumberField.tsx'
 import { TimeField } from '../../../ui/field/TimeField.tsx'
@@ -162,7 +162,7 @@ export function FrameForm({ params, held, onDone }: Props & { onDone: () => void
           </div>
         </div>
       )}
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
       <div className="buttons">
         <Button type="primary" htmlType="submit" loading={busy}>
           {t('panels.frame.act')}

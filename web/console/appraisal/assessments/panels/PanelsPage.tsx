@@ -4,19 +4,19 @@ import { useState } from 'react'
 import { Link } from 'wouter'
 import { expertFields, expertStates, fillSeats, putDraw } from '#contract/appraisal/panels'
 import { newId } from '../../../../shared/device.ts'
-import { word } from '../../../../shared/i18n.ts'
+import { translate } from '../../../../shared/i18n.ts'
 import { Draws } from '../../../../shared/appraisal/assessments/panels/parts.tsx'
 import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
 import { useDraft } from '../../../ui/field/draft.ts'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
 import { Form } from '../../../ui/field/Form.tsx'
 import { SomeOf } from '../../../ui/field/SomeOf.tsx'
 import { useAddress } from '../../../ui/address.ts'
 import { useUndo } from '../../../ui/undo.tsx'
-import { Beside } from '../../../ui/list/SplitView.tsx'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { SplitView } from '../../../ui/list/SplitView.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { Rows } from '../../../ui/list/Rows.tsx'
 import { ExpertRecord, Inviting, useFieldOptions } from './Expert.tsx'
 import { type Props, WithPanels } from './held.tsx'
@@ -25,7 +25,9 @@ export const PanelsPage = () => <WithPanels>{(props) => <Whole {...props} />}</W
 
 const tones = { INVITED: 'wait', ACCEPTED: 'ok', LEFT: 'calm' } as const
 
-const answerOf = ({ state }: { state: keyof typeof tones }) => <Mark tone={tones[state]}>{word(expertStates.words[state])}</Mark>
+const answerOf = ({ state }: { state: keyof typeof tones }) => (
+  <StatusBadge tone={tones[state]}>{translate(expertStates.words[state])}</StatusBadge>
+)
 
 function Whole(props: Props) {
   const { held, assessment } = props
@@ -37,7 +39,7 @@ function Whole(props: Props) {
   const nameOf = (unitId: string) => held.units.find((unit) => unit.unitId === unitId)?.name
   const inviting = { key: 'new', title: t('panels.pool.invite'), body: <Inviting {...props} onDone={() => open(undefined)} /> }
   return (
-    <Beside
+    <SplitView
       onClose={() => open(undefined)}
       record={
         expert
@@ -130,7 +132,7 @@ function Drawing({ onOpen, ...props }: Props & { onOpen: (accountId: string) => 
           </>
         )}
       </div>
-      <Refusal problem={filling.problem} />
+      <FormError problem={filling.problem} />
       <Draws draws={draws} />
     </>
   )

@@ -13,11 +13,11 @@ import { useT } from '../../../../shared/appraisal/assessments/panels/translatio
 import { useAction } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
 import { useFile } from '../../../../shared/download.ts'
-import { Field, Refusal } from '../../../ui/field/Field.tsx'
+import { Field, FormError } from '../../../ui/field/Field.tsx'
 import { MomentField } from '../../../ui/field/MomentField.tsx'
 import { useAddress } from '../../../ui/address.ts'
 import { useUndo } from '../../../ui/undo.tsx'
-import { Beside } from '../../../ui/list/SplitView.tsx'
+import { SplitView } from '../../../ui/list/SplitView.tsx'
 import { formerOf, FrameForm } from './FrameForm.tsx'
 import { type Held, type Props, type Unit, WithPanels } from './held.tsx'
 
@@ -60,13 +60,13 @@ function Whole(props: Props) {
     )
   }
   return (
-    <Beside
+    <SplitView
       onClose={() => choose(undefined)}
       record={chosen ? { key: chosen.unitId, title: chosen.name, body: <UnitRecord {...props} unit={chosen} onMove={move} /> } : null}
       list={
         <div className="stack panels-page">
           <Acts {...props} frame={frame} onFrame={() => setFraming(true)} />
-          <Refusal problem={moving.problem} />
+          <FormError problem={moving.problem} />
           <Grid {...props} frame={frame} chosen={chosen} onChoose={choose} onMove={move} />
           {hours && (
             <section className="card">
@@ -117,7 +117,7 @@ function Acts({ params, held, frame, assessment, onFrame }: Planned & { onFrame:
             : t('panels.schedule.confirmed', { some: units.filter(({ confirmed }) => confirmed).length, all: units.length })}
         </span>
       </div>
-      <Refusal problem={announcing.problem ?? solving.problem ?? problem} />
+      <FormError problem={announcing.problem ?? solving.problem ?? problem} />
       {held.clashes.length > 0 && (
         <div className="card late-edge" role="alert">
           <ul>
@@ -260,7 +260,7 @@ function UnitRecord({ params, held, unit, onMove }: Props & { unit: Unit; onMove
             busy={busy}
             onAway={(next) => void run({ params: { ...params, unitId }, body: { away: next } }).catch(() => {})}
           />
-          <Refusal problem={problem} />
+          <FormError problem={problem} />
         </>
       )}
     </div>

@@ -4,7 +4,7 @@ import type { z } from 'zod'
 import { getPanels, type Panels } from '#contract/appraisal/panels'
 import { useOperation } from '../../../../shared/query.ts'
 import { type Chosen, WithAssessment } from '../Chosen.tsx'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import './panels.css'
 
 export type Held = z.output<typeof Panels>
@@ -19,6 +19,6 @@ type Drawn = { children: (props: Props) => ReactNode }
 export const WithPanels = ({ children }: Drawn) => <WithAssessment>{(chosen) => <Read {...chosen}>{children}</Read>}</WithAssessment>
 
 function Read({ children, ...chosen }: Chosen & Drawn) {
-  const asked = useOperation(getPanels, { params: chosen.params }, { refetchInterval: followMilliseconds })
-  return <Answer asked={asked}>{(held) => <div className="panels-held">{children({ ...chosen, held })}</div>}</Answer>
+  const request = useOperation(getPanels, { params: chosen.params }, { refetchInterval: followMilliseconds })
+  return <QueryBoundary asked={request}>{(held) => <div className="panels-held">{children({ ...chosen, held })}</div>}</QueryBoundary>
 }

@@ -2,11 +2,11 @@
 import { Button } from 'antd'
 import { useState } from 'react'
 import { bands, indicatorKinds } from '#contract/appraisal/assessments'
-import { fullMarks, inPoints } from '#rules'
+import { fullMarks, formatPoints } from '#rules'
 import { useT } from '../../../../shared/i18n.ts'
 import { Field } from '../../../ui/field/Field.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { added, branchOf, type Fault, type Indicator, type Scheme, weightOf } from './edit.ts'
 import { Hundredths } from './Hundredths.tsx'
 import { IndicatorForm } from './IndicatorForm.tsx'
@@ -25,12 +25,12 @@ function Sum({ indicators }: { indicators: readonly Indicator[] }) {
   return (
     <div className="apart scheme-sum" role="status">
       <span>
-        <b>{t('schemes.edit.sum', { sum: inPoints(records + panel) })}</b>{' '}
-        <span className="quiet">{t('schemes.edit.sumOf', { records: inPoints(records), panel: inPoints(panel) })}</span>
+        <b>{t('schemes.edit.sum', { sum: formatPoints(records + panel) })}</b>{' '}
+        <span className="quiet">{t('schemes.edit.sumOf', { records: formatPoints(records), panel: formatPoints(panel) })}</span>
       </span>
-      <Mark tone={off === 0 ? 'ok' : 'late'}>
-        {t(off === 0 ? 'schemes.edit.fits' : off < 0 ? 'schemes.edit.short' : 'schemes.edit.over', { off: inPoints(Math.abs(off)) })}
-      </Mark>
+      <StatusBadge tone={off === 0 ? 'ok' : 'late'}>
+        {t(off === 0 ? 'schemes.edit.fits' : off < 0 ? 'schemes.edit.short' : 'schemes.edit.over', { off: formatPoints(Math.abs(off)) })}
+      </StatusBadge>
     </div>
   )
 }
@@ -104,7 +104,7 @@ export function Editor(props: Props) {
                     <span className="quiet">{t(indicatorKinds.words[kind])}</span>
                   )}
                   {kind === 'GROUP' || kind === 'VETO' || isLocked ? (
-                    <span className="hundredths">{below + weight === 0 ? '' : inPoints(below + weight)}</span>
+                    <span className="hundredths">{below + weight === 0 ? '' : formatPoints(below + weight)}</span>
                   ) : (
                     <Hundredths
                       aria-label={t('schemes.edit.weightOf', { name })}

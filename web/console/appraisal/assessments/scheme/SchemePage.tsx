@@ -16,15 +16,15 @@ import { Meter } from '../../../../shared/appraisal/assessments/assessed/Meter.t
 import { call } from '../../../../shared/client.ts'
 import { newId } from '../../../../shared/device.ts'
 import { useT } from '../../../../shared/i18n.ts'
-import { useAction, useOperation, useWork } from '../../../../shared/query.ts'
+import { useAction, useOperation, useAsyncAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Choice } from '../../../ui/field/Choice.tsx'
 import { type Draft, useDraft } from '../../../ui/field/draft.ts'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
 import { useSaveKey } from '../../../ui/field/first.ts'
 import { useToday } from '../../../ui/field/today.ts'
 import { useAddress } from '../../../ui/address.ts'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { Links } from '../../../ui/Links.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
 import { type Chosen, WithAssessment } from '../Chosen.tsx'
@@ -71,7 +71,7 @@ function Begin() {
       <Button type={hasFormer ? 'default' : 'primary'} disabled={busy} onClick={() => begin('STANDARD')}>
         {t(schemeSources.words.STANDARD)}
       </Button>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </div>
   )
 }
@@ -85,7 +85,7 @@ const steps = { SIMULATE: simulateScheme, CONSULT: consultOnScheme, PUBLISH: pub
 
 function Next({ work: { next, edition, assessment }, params }: Props) {
   const [t, address] = [useT(), useAddress()]
-  const { run, busy, problem } = useWork((step: keyof typeof steps) => call(steps[step], { params, body: { edition } }))
+  const { run, busy, problem } = useAsyncAction((step: keyof typeof steps) => call(steps[step], { params, body: { edition } }))
   const step = next?.step
   const show = (part: (typeof parts)[number]) => address.set({ part })
   return (
@@ -109,7 +109,7 @@ function Next({ work: { next, edition, assessment }, params }: Props) {
           </Button>
         )}
       </div>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </div>
   )
 }
@@ -137,7 +137,7 @@ function Unsaved({ work, draft, save }: { work: Work; draft: Draft<Typed>; save:
           </Button>
         </div>
       </div>
-      <Refusal problem={save.problem} />
+      <FormError problem={save.problem} />
     </div>
   )
 }
@@ -197,8 +197,8 @@ function Scheme({ work, params }: Props) {
 
 function Loaded({ params }: Chosen) {
   // Comments arrive, and a colleague may save, while it stands open.
-  const asked = useOperation(getScheme, { params }, { refetchInterval: 10_000 })
-  return <Answer asked={asked}>{(work) => <Scheme work={work} params={params} />}</Answer>
+  const request = useOperation(getScheme, { params }, { refetchInterval: 10_000 })
+  return <QueryBoundary asked={request}>{(work) => <Scheme work={work} params={params} />}</QueryBoundary>
 }
 
 export function SchemePage() {

@@ -2,9 +2,9 @@
 import { useState } from 'react'
 import { bands } from '#contract/appraisal/assessments'
 import { listSimulatedRows } from '#contract/appraisal/schemes'
-import { type Band, inPoints } from '#rules'
+import { type Band, formatPoints } from '#rules'
 import { Indicators } from '../../../../shared/appraisal/assessments/assessed/Indicator.tsx'
-import { useT, word } from '../../../../shared/i18n.ts'
+import { useT, translate } from '../../../../shared/i18n.ts'
 import { Empty } from '../../../../shared/states.tsx'
 import type { Chosen } from '../Chosen.tsx'
 import type { Work } from './edit.ts'
@@ -14,7 +14,7 @@ const outcome = (of: { total: number | null; band: Band | null } | null) =>
     '—'
   ) : (
     <>
-      {(of.total / 100).toFixed(2)} <span className="simulated-band">{word(bands.words[of.band])}</span>
+      {(of.total / 100).toFixed(2)} <span className="simulated-band">{translate(bands.words[of.band])}</span>
     </>
   )
 
@@ -62,7 +62,7 @@ export function Simulated({ work: { simulation, assessment }, params }: { work: 
                   <td data-number="" className={former !== null && former.band !== reckoning.band ? 'late' : undefined}>
                     {outcome(reckoning)}
                   </td>
-                  <td data-number="">{change === 0 ? '' : `${change > 0 ? '+' : '−'}${inPoints(Math.abs(change))}`}</td>
+                  <td data-number="">{change === 0 ? '' : `${change > 0 ? '+' : '−'}${formatPoints(Math.abs(change))}`}</td>
                 </tr>
               )
             })}

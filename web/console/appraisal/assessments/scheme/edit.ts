@@ -4,7 +4,7 @@ import type { z } from 'zod'
 import type { Indicator as Declared } from '#contract/appraisal/assessments'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { checkScheme, type getScheme, type putScheme } from '#contract/appraisal/schemes'
-import { word } from '../../../../shared/i18n.ts'
+import { translate } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import type { Chosen } from '../Chosen.tsx'
 
@@ -31,13 +31,13 @@ export function added(all: readonly Indicator[], under?: Indicator): { indicator
   const numbers = all.filter(({ code }) => code.startsWith(start)).map(({ code }) => Number.parseInt(code.slice(start.length), 10) || 0)
   const place = under === undefined ? all.length : Math.max(...branchOf(all, under).map((each) => all.indexOf(each))) + 1
   const [code, kind] = [`${start}${Math.max(0, ...numbers) + 1}`, under === undefined ? ('GROUP' as const) : ('RECORDS' as const)]
-  const one = { code, parent: under?.code ?? null, name: word(`schemes.edit.new.${kind}`), kind, weight: 0 }
+  const one = { code, parent: under?.code ?? null, name: translate(`schemes.edit.new.${kind}`), kind, weight: 0 }
   return { indicators: [...all.slice(0, place), one, ...all.slice(place)], place }
 }
 
 /** Of another kind, without what that kind has not. */
 export function asKind({ formula, rubric, atMost, ...rest }: Indicator, kind: Indicator['kind']): Indicator {
-  if (kind === 'RUBRIC') return { ...rest, kind, rubric: rubric ?? [{ from: 0, words: word('schemes.edit.new.level') }] }
+  if (kind === 'RUBRIC') return { ...rest, kind, rubric: rubric ?? [{ from: 0, words: translate('schemes.edit.new.level') }] }
   return { ...rest, kind, formula, ...(kind === 'VETO' ? { weight: 0, atMost: atMost ?? 'POOR' } : {}) }
 }
 

@@ -6,10 +6,10 @@ import { Comment } from '../../../../shared/appraisal/assessments/assessed/Comme
 import { call } from '../../../../shared/client.ts'
 import { showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
-import { useAction, useWork } from '../../../../shared/query.ts'
+import { useAction, useAsyncAction } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
 import type { Draft } from '../../../ui/field/draft.ts'
-import { Field, Refusal } from '../../../ui/field/Field.tsx'
+import { Field, FormError } from '../../../ui/field/Field.tsx'
 import type { Chosen } from '../Chosen.tsx'
 import type { Typed, Work } from './edit.ts'
 
@@ -74,7 +74,7 @@ function Answering({ params, commentId }: Pick<Props, 'params'> & { commentId: s
           {t('schemes.comments.answer')}
         </Button>
       </div>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </form>
   )
 }
@@ -112,10 +112,10 @@ export function Editions({
   onOpen,
 }: Props & { onOpen: ((was: Pick<Typed, 'title' | 'scheme'>) => void) | undefined }) {
   const [t, language] = [useT(), useLanguage()]
-  const { run, problem } = useWork((number: number) => call(getSchemeEdition, { params, query: { number } }))
+  const { run, problem } = useAsyncAction((number: number) => call(getSchemeEdition, { params, query: { number } }))
   return (
     <section className="card lined scheme-narrow">
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
       {editions.map(({ number, byName, at, changes, isPublished }) => (
         <div key={number}>
           <div className="apart">

@@ -3,9 +3,9 @@ import { Button } from 'antd'
 import { useState } from 'react'
 import type { Answers } from '#procedures'
 import { Problem } from '../../../../shared/client.ts'
-import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import type { Told } from '../../../../shared/offline/exchange.ts'
-import { useWork } from '../../../../shared/query.ts'
+import { useAsyncAction } from '../../../../shared/query.ts'
 import { Field } from '../../../ui/field/Field.tsx'
 import { AreaField } from '../../../party-life/floating/AreaField.tsx'
 import { TakenAlready } from './AtOthers.tsx'
@@ -47,12 +47,12 @@ interface ApplyingProps {
 
 export function Applying({ desk, kit, offered, filling, onFilling, onTaken, onLeave }: ApplyingProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { code, version, form } = offered
   const { answers, areaCode, known, corrects } = filling
   const refused = desk.taken.find(({ caseId }) => caseId === corrects)?.refused
   const [sure, setSure] = useState(false)
-  const taking = useWork(async (said: Answers) => {
+  const taking = useAsyncAction(async (said: Answers) => {
     const why = refused?.receipt.problem ?? undefined
     const opening = await desk.number(
       { procedure: code, version, areaCode, answers: said },
@@ -63,14 +63,14 @@ export function Applying({ desk, kit, offered, filling, onFilling, onTaken, onLe
     onTaken(opening)
   })
   const problemOf = ({ receipt: { problem } }: Told) =>
-    problem && new Problem(problem.code, problem.status, say(problem.title), problem.fields)
+    problem && new Problem(problem.code, problem.status, localize(problem.title), problem.fields)
   const [first] = useState(() => (refused === undefined ? null : problemOf(refused)))
   const problem = taking.problem ?? first
   return (
-    <section aria-label={say(offered.words)}>
+    <section aria-label={localize(offered.words)}>
       <div>
-        <h2 className="title">{say(offered.words)}</h2>
-        <p className="quiet">{say(offered.about)}</p>
+        <h2 className="title">{localize(offered.words)}</h2>
+        <p className="quiet">{localize(offered.about)}</p>
       </div>
       <TakenAlready desk={desk} code={code} answers={answers} />
       <Questions

@@ -1,8 +1,8 @@
 /** At a station node: what the other windows took and the platform does not have yet. */
 import { type Answers, peopleIn } from '#procedures'
 import { showMoment } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { dismiss, type Noted, useNode } from './node.ts'
 import type { Desk } from './useDesk.ts'
 
@@ -18,7 +18,7 @@ function useOthers({ taken }: Desk): Noted[] {
 
 export function AtOthers({ desk }: { desk: Desk }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const all = useNode()?.notes ?? []
   const others = useOthers(desk)
@@ -36,10 +36,12 @@ export function AtOthers({ desk }: { desk: Desk }) {
           return (
             <li key={caseId}>
               <b>{name || t('counter.node.some')}</b>
-              <Mark tone={stands === 'refused' ? 'bad' : 'wait'}>
+              <StatusBadge tone={stands === 'refused' ? 'bad' : 'wait'}>
                 {stands === 'paused' ? t('counter.node.paused', { by }) : t(`counter.stands.${stands}`)}
-              </Mark>
-              <small>{[words && say(words), t('counter.node.by', { by }), showMoment(at, language)].filter(Boolean).join(' · ')}</small>
+              </StatusBadge>
+              <small>
+                {[words && localize(words), t('counter.node.by', { by }), showMoment(at, language)].filter(Boolean).join(' · ')}
+              </small>
               {stands === 'refused' && (
                 <p className="note">
                   {t('counter.node.refused', { by })}{' '}

@@ -2,7 +2,7 @@
 import { Input } from 'antd'
 import { type KeyboardEvent, useId, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { type Carried, type Field, longestOf, type Person } from '#procedures'
+import { type CompiledCondition, type Field, longestOf, type Person } from '#procedures'
 import { shownAs, typed } from '../../../../shared/core/cases/typed.ts'
 import { phoneIn } from '../../../../shared/digits.ts'
 import { useT } from '../../../../shared/i18n.ts'
@@ -54,7 +54,16 @@ export function Options({ label, options, several, value, onChange }: OptionsPro
 }
 
 /** Text, a number, money, an account, or a day such as 20261205. The rest ties it to its label. */
-export function Typed({ field, value, onChange, ...rest }: { field: Field<Carried>; value: unknown; onChange: (value: unknown) => void }) {
+export function Typed({
+  field,
+  value,
+  onChange,
+  ...rest
+}: {
+  field: Field<CompiledCondition>
+  value: unknown
+  onChange: (value: unknown) => void
+}) {
   const { type, long } = field
   const t = useT()
   const today = useToday()

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react'
 import { getProcedure } from '#contract/core/procedures'
 import type { Answers } from '#procedures'
-import { addWords, useT } from '../../../../shared/i18n.ts'
+import { addTranslations, useT } from '../../../../shared/i18n.ts'
 import en from '../../../../shared/core/cases/i18n/counter.en.json'
 import zh from '../../../../shared/core/cases/i18n/counter.zh.json'
 import { draftOf, keepDraft } from '../../../../shared/offline/drafts.ts'
@@ -25,7 +25,7 @@ import { TakenHere } from './TakenHere.tsx'
 import { type Desk, useDesk } from './useDesk.ts'
 import './counter.css'
 
-addWords({ counter: zh }, { counter: en })
+addTranslations({ counter: zh }, { counter: en })
 becomeCounter()
 
 export function CounterPage() {

@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import { listCases, numberInParts } from '#contract/core/cases'
 import { listItems } from '#contract/public-services/services'
-import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { findOffered, type Kit } from './kit.ts'
 import { Picker } from './Picker.tsx'
@@ -12,13 +12,13 @@ const most = 9
 
 export function FindItem({ kit, reached, onItem }: { kit: Kit; reached: boolean; onItem: (code: string) => void }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const [typed, setTyped] = useState('')
   const kept = findOffered(kit.offered, typed).slice(0, most)
   // The platform also knows what an item is about, and items that are not kept.
   const enabled = reached && kept.length === 0
-  const asked = useOperation(listItems, { query: { q: typed.trim(), limit: most } }, { enabled })
-  const others = enabled ? (asked.data?.items ?? []).map(({ name, ...item }) => ({ ...item, words: name })) : []
+  const request = useOperation(listItems, { query: { q: typed.trim(), limit: most } }, { enabled })
+  const others = enabled ? (request.data?.items ?? []).map(({ name, ...item }) => ({ ...item, words: name })) : []
   return (
     <Picker
       label={t('counter.item.label')}
@@ -26,11 +26,11 @@ export function FindItem({ kit, reached, onItem }: { kit: Kit; reached: boolean;
       none={t('counter.item.none')}
       typed={typed}
       onType={setTyped}
-      late={enabled && asked.isPending}
+      late={enabled && request.isPending}
       found={[...kept, ...others].map(({ code, words, about }) => ({
         key: code,
-        name: say(words),
-        note: say(about),
+        name: localize(words),
+        note: localize(about),
         take: () => onItem(code),
       }))}
     />
@@ -46,13 +46,13 @@ interface FindCaseProps {
 
 export function FindCase({ desk, organisationId, onSlip, onCase }: FindCaseProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const [typed, setTyped] = useState('')
   const q = typed.trim()
   // Not for a part of a number: whose list is read is on record.
   const enabled = desk.reached && q.length > 1 && !/^[\d\s-]{1,10}$/.test(q)
-  const asked = useOperation(listCases, { params: { organisationId }, query: { view: 'all', q, limit: most } }, { enabled, staleTime: 0 })
-  const isAnswered = enabled && !asked.isError
+  const request = useOperation(listCases, { params: { organisationId }, query: { view: 'all', q, limit: most } }, { enabled, staleTime: 0 })
+  const isAnswered = enabled && !request.isError
   const digits = q.replaceAll(/[\s-]/g, '')
   const here = desk.taken
     .filter(({ stands }) => !isAnswered || stands === 'waiting' || stands === 'refused')
@@ -60,13 +60,13 @@ export function FindCase({ desk, organisationId, onSlip, onCase }: FindCaseProps
     .map(({ caseId, name, words, stands }) => ({
       key: `slip ${caseId}`,
       name,
-      note: `${say(words)} · ${t(`counter.stands.${stands}`)}`,
+      note: `${localize(words)} · ${t(`counter.stands.${stands}`)}`,
       take: () => onSlip(caseId),
     }))
-  const there = (isAnswered ? (asked.data?.items ?? []) : []).map(({ id, name, words, stateWords, number }) => ({
+  const there = (isAnswered ? (request.data?.items ?? []) : []).map(({ id, name, words, stateWords, number }) => ({
     key: id,
     name,
-    note: [say(words), say(stateWords), numberInParts(number)].join(' · '),
+    note: [localize(words), localize(stateWords), numberInParts(number)].join(' · '),
     take: () => onCase(id),
   }))
   return (
@@ -76,7 +76,7 @@ export function FindCase({ desk, organisationId, onSlip, onCase }: FindCaseProps
       none={q === '' ? '' : t(desk.reached ? 'console.cases.notFound' : 'counter.case.noneHere')}
       typed={typed}
       onType={setTyped}
-      late={enabled && asked.isPending}
+      late={enabled && request.isPending}
       found={[...here, ...there].slice(0, most)}
     />
   )

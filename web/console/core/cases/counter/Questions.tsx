@@ -7,17 +7,17 @@ import {
   type Answers,
   asked,
   type Attached,
-  type Carried,
+  type CompiledCondition,
   type Field as Question,
   type Form,
   given,
   type Person,
 } from '#procedures'
 import type { Problem } from '../../../../shared/client.ts'
-import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { optionsInOrder } from '../../../../shared/options.ts'
 import { Control } from '../CaseForm.tsx'
-import { Field, Refusal } from '../../../ui/field/Field.tsx'
+import { Field, FormError } from '../../../ui/field/Field.tsx'
 import { useSaveKey } from '../../../ui/field/first.ts'
 import { Card, Options, Typed } from './Controls.tsx'
 import { Scans } from './Scans.tsx'
@@ -26,7 +26,7 @@ import { dayHere } from './useDesk.ts'
 
 interface QuestionsProps {
   code: string
-  form: Form<Carried>
+  form: Form<CompiledCondition>
   answers: Answers
   onChange: (part: Answers) => void
   /** Questions that were answered in an earlier form of this visit. */
@@ -54,13 +54,13 @@ export function Questions({
   renderSecond,
   children,
 }: QuestionsProps) {
-  const say = useSay()
+  const localize = useLocalize()
   const own = useRef<HTMLFormElement>(null)
   const [tried, setTried] = useState(false)
   const questions = asked(form, answers)
   useLayoutEffect(() => moveOn(own.current), [])
   useLayoutEffect(() => void (problem && toWrong(own.current)), [problem])
-  const faultOf = (key: string, field: Question<Carried>) => amissIn(key, field, answers, { today: dayHere(Date.now()) })
+  const faultOf = (key: string, field: Question<CompiledCondition>) => amissIn(key, field, answers, { today: dayHere(Date.now()) })
   function send() {
     if (busy) return
     // Pages that are still being read would be left out.
@@ -89,7 +89,7 @@ export function Questions({
     <form ref={own} className="counter-form" noValidate aria-label={act} onKeyDown={onKey} onSubmit={(event) => event.preventDefault()}>
       {questions.map(([key, field], n) => {
         const fault = tried ? faultOf(key, field) : undefined
-        const wrong = fault === undefined ? problem?.of(`body.answers.${key}`) : say(fault)
+        const wrong = fault === undefined ? problem?.of(`body.answers.${key}`) : localize(fault)
         return (
           <Fragment key={key}>
             <div data-known={known.includes(key) ? '' : undefined}>
@@ -108,7 +108,7 @@ export function Questions({
           </Fragment>
         )
       })}
-      <Refusal problem={problem} except={['body.answers', 'body.areaCode']} />
+      <FormError problem={problem} except={['body.answers', 'body.areaCode']} />
       <div className="buttons">
         <Button type="primary" data-stop="" loading={busy} onClick={send}>
           {act} <kbd aria-hidden>{questions.length === 0 ? 'Enter' : 'Ctrl Enter'}</kbd>
@@ -122,7 +122,7 @@ export function Questions({
 interface AskedProps {
   code: string
   name: string
-  field: Question<Carried>
+  field: Question<CompiledCondition>
   wrong: string | undefined
   value: unknown
   onChange: (value: unknown) => void
@@ -132,18 +132,18 @@ const typedIn: readonly string[] = ['text', 'number', 'money', 'account', 'day',
 
 function Asked({ code, name, field, wrong, value, onChange }: AskedProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { type, words, optional, options = {}, why } = field
-  const label = optional === true ? t('counter.optional', { question: say(words) }) : say(words)
+  const label = optional === true ? t('counter.optional', { question: localize(words) }) : localize(words)
   const listed =
     type === 'yes/no'
       ? [true, false].map((each) => ({ value: each, label: t(each ? 'shared.answer.yes' : 'shared.answer.no') }))
-      : optionsInOrder(options).map(([key, called]) => ({ value: key, label: say(called) }))
+      : optionsInOrder(options).map(([key, called]) => ({ value: key, label: localize(called) }))
   const group =
     type === 'person' ? (
       <Card label={label} value={value as Person | undefined} onChange={onChange} />
     ) : type === 'files' ? (
-      <Scans label={label} hint={why && say(why)} files={(value ?? []) as Attached[]} onFiles={onChange} />
+      <Scans label={label} hint={why && localize(why)} files={(value ?? []) as Attached[]} onFiles={onChange} />
     ) : listed.length > 0 ? (
       <Options label={label} options={listed} several={type === 'some of'} value={value} onChange={onChange} />
     ) : undefined

@@ -5,9 +5,9 @@ import { getCase, numberInParts } from '#contract/core/cases'
 import type { Answers } from '#procedures'
 import { CodePicture } from '../../../../shared/CodePicture.tsx'
 import { showDay } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { platformOrigin } from '../../../../shared/origin.ts'
-import { useOperation, useWork } from '../../../../shared/query.ts'
+import { useOperation, useAsyncAction } from '../../../../shared/query.ts'
 import { useFirst } from '../../../ui/field/first.ts'
 import { Facts } from '../../../ui/list/Facts.tsx'
 import type { Kit } from './kit.ts'
@@ -24,19 +24,19 @@ interface ReceiptProps {
 
 export function Receipt({ desk, kit: { office, places, offered }, taken, onCase }: ReceiptProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const { caseId, secret, stands, told } = taken
   const enabled = desk.reached && stands !== 'waiting'
-  const asked = useOperation(getCase, { params: { organisationId: office.id, caseId } }, { enabled, staleTime: 0 })
-  const whole = enabled ? asked.data : undefined
+  const request = useOperation(getCase, { params: { organisationId: office.id, caseId } }, { enabled, staleTime: 0 })
+  const whole = enabled ? request.data : undefined
   const number = taken.number ?? whole?.number
   const { spot } = offered.find(({ code }) => code === taken.code) ?? {}
   const isOpen = whole?.steps.some(({ step }) => step === spot?.step) ?? true
   const mayEnd =
     spot !== undefined && (taken.ended !== true || stands === 'refused') && isOpen && places.some(({ code }) => code === taken.areaCode)
   const [answers, setAnswers] = useState<Answers>({})
-  const ending = useWork((said: Answers) => desk.end(taken, spot?.step ?? '', said))
+  const ending = useAsyncAction((said: Answers) => desk.end(taken, spot?.step ?? '', said))
   const print = useFirst<HTMLButtonElement>(mayEnd)
   // On paper stands the receipt alone.
   useEffect(() => {
@@ -52,7 +52,7 @@ export function Receipt({ desk, kit: { office, places, offered }, taken, onCase 
         </header>
         <Facts
           facts={[
-            [t('console.cases.what'), say(taken.words)],
+            [t('console.cases.what'), localize(taken.words)],
             taken.name !== '' && [t('console.cases.name'), taken.name],
             [t('console.cases.number'), number === undefined ? t('counter.noNumber') : <b key="number">{numberInParts(number)}</b>],
             [t('console.cases.secret'), <b key="secret">{secret.replace(/^(.{4})(.{3})/, '$1-$2-')}</b>],
@@ -60,10 +60,10 @@ export function Receipt({ desk, kit: { office, places, offered }, taken, onCase 
             ...taken.lines,
             taken.promised !== null &&
               taken.ended !== true &&
-              !whole?.end && [t('console.cases.promised'), t('counter.within', { time: say(taken.promised) })],
+              !whole?.end && [t('console.cases.promised'), t('counter.within', { time: localize(taken.promised) })],
             [
               t('console.cases.state'),
-              whole ? say(whole.stateWords) : t(taken.ended && stands !== 'refused' ? 'counter.ended' : 'counter.received'),
+              whole ? localize(whole.stateWords) : t(taken.ended && stands !== 'refused' ? 'counter.ended' : 'counter.received'),
             ],
             office.phone !== '' && [t('counter.phone'), office.phone],
           ]}
@@ -77,7 +77,7 @@ export function Receipt({ desk, kit: { office, places, offered }, taken, onCase 
       <div className="counter-beside">
         {told.map(({ act, receipt: { said, problem } }) => (
           <p key={act.id} className="note" role="status">
-            {say(said ?? problem?.title ?? taken.words)} {problem?.fields[0]?.message}{' '}
+            {localize(said ?? problem?.title ?? taken.words)} {problem?.fields[0]?.message}{' '}
             <button type="button" className="text" onClick={() => void desk.putAway(caseId)}>
               {t('counter.understood')}
             </button>
@@ -98,7 +98,7 @@ export function Receipt({ desk, kit: { office, places, offered }, taken, onCase 
             form={spot.form}
             answers={answers}
             onChange={(part) => setAnswers({ ...answers, ...part })}
-            act={say(spot.words)}
+            act={localize(spot.words)}
             busy={ending.busy}
             problem={ending.problem}
             onSend={(said) => void ending.run(said).catch(() => {})}

@@ -1,8 +1,8 @@
 /** Beside the window: whether the platform is reached, how many numbers are left, what was taken here, and at a station node what the others took. */
 import type { KeyboardEvent } from 'react'
 import { showMoment } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { AtOthers } from './AtOthers.tsx'
 import { useNode } from './node.ts'
 import type { Taken } from './slips.ts'
@@ -20,7 +20,7 @@ function onKey(event: KeyboardEvent<HTMLButtonElement>) {
 
 export function TakenHere({ desk, onTaken }: { desk: Desk; onTaken: (taken: Taken) => void }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const { reached, left, taken, store } = desk
   const node = useNode()
@@ -29,7 +29,7 @@ export function TakenHere({ desk, onTaken }: { desk: Desk; onTaken: (taken: Take
     <aside className={`card counter-taken${node === undefined ? '' : ' shared'}`} aria-label={t('counter.here')}>
       <div className="apart">
         <h2>{t('counter.here')}</h2>
-        <Mark tone={reached ? 'ok' : 'wait'}>{t(reached ? 'counter.reached' : 'counter.away')}</Mark>
+        <StatusBadge tone={reached ? 'ok' : 'wait'}>{t(reached ? 'counter.reached' : 'counter.away')}</StatusBadge>
       </div>
       <p className="quiet" role="status">
         {[
@@ -47,10 +47,10 @@ export function TakenHere({ desk, onTaken }: { desk: Desk; onTaken: (taken: Take
         {taken.map((one, n) => (
           <li key={one.caseId}>
             <button type="button" tabIndex={n === 0 ? 0 : -1} onKeyDown={onKey} onClick={() => onTaken(one)}>
-              <b>{one.name || say(one.words)}</b>
-              <Mark tone={tones[one.stands]}>{t(`counter.stands.${one.stands}`)}</Mark>
+              <b>{one.name || localize(one.words)}</b>
+              <StatusBadge tone={tones[one.stands]}>{t(`counter.stands.${one.stands}`)}</StatusBadge>
               <small>
-                {say(one.words)} · {showMoment(one.at, language)}
+                {localize(one.words)} · {showMoment(one.at, language)}
               </small>
             </button>
           </li>

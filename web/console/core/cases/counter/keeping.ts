@@ -6,20 +6,20 @@
 import { useEffect } from 'react'
 import { me } from '#contract/portal/identity'
 import { holds } from '#contract/roles'
-import { keep, kept } from '../../../../shared/device.ts'
+import { saveLocal, loadLocal } from '../../../../shared/device.ts'
 import { startOffline } from '../../../../shared/offline/offline.ts'
 import { useKeeping } from '../../../../shared/offline/useSync.ts'
 import { isAtNode } from '../../../../shared/origin.ts'
 import { useSession } from '../../../../shared/session.tsx'
 
-export const isCounter = (): boolean => kept('counter') !== null || isAtNode()
+export const isCounter = (): boolean => loadLocal('counter') !== null || isAtNode()
 
 let started = false
 
 export function becomeCounter(): void {
   if (started) return
   started = true
-  keep('counter', 'yes')
+  saveLocal('counter', 'yes')
   // Only who is here is answered from what is kept: every other page of the console asks the platform, or says that it cannot.
   startOffline(
     () => true,

@@ -4,7 +4,7 @@ import { listChildAreas } from '#contract/directory/areas'
 import type { ReturnsOf } from '#contract/operation'
 import { getProcedure, listProcedures } from '#contract/core/procedures'
 import { listItemForms } from '#contract/public-services/services'
-import { type Carried, findable, findAmong, type Form } from '#procedures'
+import { type CompiledCondition, findable, findAmong, type Form } from '#procedures'
 import { formOf, type Guide } from '../../../../shared/core/cases/said.ts'
 import { isServed } from '../../../../shared/core/cases/useBegins.ts'
 import { call } from '../../../../shared/client.ts'
@@ -12,9 +12,9 @@ import { call } from '../../../../shared/client.ts'
 /** Something that is applied for, as far as a counter needs it. */
 export interface Offered extends Pick<Guide, 'code' | 'version' | 'words' | 'about' | 'promised'> {
   spelt: string
-  form: Form<Carried>
+  form: Form<CompiledCondition>
   /** The step by which this office ends it on the spot. */
-  spot?: { step: string; words: Guide['words']; form: Form<Carried> }
+  spot?: { step: string; words: Guide['words']; form: Form<CompiledCondition> }
 }
 
 export interface Place {

@@ -4,14 +4,14 @@ import { getServedArea, getServiceReadiness, listDirectory } from '#contract/dir
 import type { ReturnsOf } from '#contract/operation'
 import { agencyKinds } from '#contract/roles'
 import { useT } from '../../../../shared/i18n.ts'
-import { useOperation, usePages } from '../../../../shared/query.ts'
+import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { newIdFor } from '../../../ui/field/draft.ts'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../../ui/list/Rows.tsx'
 import { AgencyForm } from './AgencyForm.tsx'
 import { AreaForm } from './AreaForm.tsx'
@@ -44,7 +44,7 @@ export function DirectoryPage() {
       nameOf: (view: string) => t(`directory.views.${view}`),
     },
   })
-  const agencies = usePages(listDirectory, { params, query: { ...filters.chosen, limit: 50 } })
+  const agencies = usePagedOperation(listDirectory, { params, query: { ...filters.chosen, limit: 50 } })
   const readiness = useOperation(getServiceReadiness, { params }).data
   const area = useOperation(getServedArea, {}).data?.area ?? null
   const isUnready = readiness !== undefined && !(readiness.reportsHaveReceiver && readiness.applicationsHaveReceiver)
@@ -96,7 +96,7 @@ function StoredAgency({ organisationId, id, onClose }: { organisationId: string;
   const t = useT()
   const found = useOperation(listDirectory, { params: { organisationId }, query: { id } })
   return (
-    <Answer asked={found}>
+    <QueryBoundary asked={found}>
       {({ items: [agency] }) =>
         agency === undefined ? (
           <p>{t('directory.empty')}</p>
@@ -110,7 +110,7 @@ function StoredAgency({ organisationId, id, onClose }: { organisationId: string;
           />
         )
       }
-    </Answer>
+    </QueryBoundary>
   )
 }
 
@@ -133,11 +133,11 @@ function useColumns(): Column<Row>[] {
       key: 'receiver',
       title: t('directory.receiver'),
       cell: ({ id, receiver }) => {
-        if (receiver === null) return <Mark tone="bad">{t('directory.nobody')}</Mark>
+        if (receiver === null) return <StatusBadge tone="bad">{t('directory.nobody')}</StatusBadge>
         return receiver.id === id ? (
-          <Mark tone="ok">{t('directory.itself')}</Mark>
+          <StatusBadge tone="ok">{t('directory.itself')}</StatusBadge>
         ) : (
-          <Mark tone="wait">{t('directory.standIn', { name: receiver.name })}</Mark>
+          <StatusBadge tone="wait">{t('directory.standIn', { name: receiver.name })}</StatusBadge>
         )
       },
     },

@@ -1,6 +1,6 @@
 /** The texts of 机构管理 and 事项管理 are loaded with those pages. */
-import { addWords } from '../../../../shared/i18n.ts'
+import { addTranslations } from '../../../../shared/i18n.ts'
 import en from '../../../../shared/directory/agencies/i18n/directory.en.json'
 import zh from '../../../../shared/directory/agencies/i18n/directory.zh.json'
 
-addWords({ directory: zh }, { directory: en })
+addTranslations({ directory: zh }, { directory: en })

@@ -9,7 +9,7 @@ import { useAction, useOperation } from '../../../../shared/query.ts'
 import { Choice } from '../../../ui/field/Choice.tsx'
 import { DayField } from '../../../ui/field/DayField.tsx'
 import { useDraft } from '../../../ui/field/draft.ts'
-import { Field, Refusal } from '../../../ui/field/Field.tsx'
+import { Field, FormError } from '../../../ui/field/Field.tsx'
 import { useFirst } from '../../../ui/field/first.ts'
 import { useUndo } from '../../../ui/undo.tsx'
 import type { Organisation } from '../organisation/organisation.ts'
@@ -32,7 +32,7 @@ interface ChangeFormProps {
 
 export function ChangeForm({ organisation, kind: beginsWith = 'CREATE', onDone, onClose }: ChangeFormProps) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const [blank] = useState(() => blankDocument(organisation, dayOf(new Date()), beginsWith))
   const draft = useDraft<Typed>(`change.${organisation.id}`, blank)
   const typed = draft.value
@@ -66,19 +66,19 @@ export function ChangeForm({ organisation, kind: beginsWith = 'CREATE', onDone, 
       return
     }
     draft.clear()
-    say(t('console.change.done', { no: ready.documentNo }))
+    toast(t('console.change.done', { no: ready.documentNo }))
     onDone(typed.changeId, subject.id)
   }
 
   function drop() {
     draft.clear()
-    if (draft.changed) say(t('console.draft.dropped'), () => draft.set(typed))
+    if (draft.changed) toast(t('console.draft.dropped'), () => draft.set(typed))
   }
 
   if (putting.problem?.code === 'AGREEMENT_NEEDED') {
     return (
       <>
-        <Refusal problem={putting.problem} />
+        <FormError problem={putting.problem} />
         <Button onClick={onClose}>{t('console.close')}</Button>
       </>
     )
@@ -122,7 +122,7 @@ export function ChangeForm({ organisation, kind: beginsWith = 'CREATE', onDone, 
       </div>
       <div className="change-preview inset" aria-live="polite">
         <PreviewPart preview={preview} waiting={body === null} />
-        <Refusal problem={problem} except={['body.']} />
+        <FormError problem={problem} except={['body.']} />
         <TakeEffect
           organisation={subject ?? organisation}
           ready={ready !== null && preview !== undefined && preview.blockers.length === 0}

@@ -65,7 +65,7 @@ function said(change: ChangeRow['change'], t: ReturnType<typeof useT>): (readonl
 /** The other organisation; one that lies outside the caller's scope is not named. */
 function Named({ id, name }: { id: string; name?: string }) {
   const t = useT()
-  const asked = useOperation(getOrganisation, { params: { organisationId: id }, query: {} })
-  const shown = asked.data?.shortName ?? name ?? t(asked.error ? 'console.change.outside' : 'shared.loading')
-  return asked.data ? <Link href={pathTo(id)}>{shown}</Link> : <>{shown}</>
+  const request = useOperation(getOrganisation, { params: { organisationId: id }, query: {} })
+  const shown = request.data?.shortName ?? name ?? t(request.error ? 'console.change.outside' : 'shared.loading')
+  return request.data ? <Link href={pathTo(id)}>{shown}</Link> : <>{shown}</>
 }

@@ -2,11 +2,11 @@ import { Link, useLocation } from 'wouter'
 import { agreementStates, listAgreements } from '#contract/portal/agreements'
 import { changeKinds, listChanges, putChange } from '#contract/directory/organisations'
 import { showMoment } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
-import { useOperation, usePages } from '../../../../shared/query.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { pathTo } from '../../../ui/address.ts'
-import { useMay } from '../../../ui/permissions.ts'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { usePermission } from '../../../ui/permissions.ts'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../../ui/list/Rows.tsx'
 import type { Organisation } from '../organisation/organisation.ts'
 import { ChangeForm } from './ChangeForm.tsx'
@@ -16,22 +16,22 @@ import { ListPage } from '../../../ui/list/ListPage.tsx'
 /** 调整文件: documents by which this organisation was founded, renamed, moved, merged, split, excepted or dissolved. */
 export function ChangesPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   const [, go] = useLocation()
-  const asked = usePages(listChanges, { params: { organisationId: organisation.id }, query: { limit: 100 } })
+  const request = usePagedOperation(listChanges, { params: { organisationId: organisation.id }, query: { limit: 100 } })
   const columns = useChangeColumns()
   return (
     <ListPage
       label={t('console.page.changes')}
       note={t('console.changes.note')}
-      asked={asked}
+      asked={request}
       empty={t(may('change:organisation') ? 'console.changes.empty' : 'console.changes.emptyReader')}
       columns={columns}
       idOf={(row) => row.id}
       adds={may('change:organisation') && organisation.dissolvedOn === null && { words: t('console.changes.new') }}
       beside={{
         change(id) {
-          const record = asked.data?.items.find((row) => row.id === id)
+          const record = request.data?.items.find((row) => row.id === id)
           return record && { title: record.documentNo, body: <ChangeRecord record={record} /> }
         },
         new: (kind, open) => ({
@@ -59,14 +59,15 @@ export function ChangesPage({ organisation }: { organisation: Organisation }) {
 /** Documents that another person has not agreed to yet, for whoever handed them in and whoever decides. */
 function Waiting({ organisationId }: { organisationId: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { mine = [], others = [] } = useOperation(listAgreements, {}).data ?? {}
   const waiting = [...mine, ...others].filter(
     (one) => one.state === 'ASKED' && one.operation === putChange.id && one.organisationId === organisationId,
   )
   return waiting.map(({ id, about }) => (
     <p key={id} className="note">
-      <Mark tone="wait">{t(agreementStates.words.ASKED)}</Mark> {say(about)} <Link href="/me/agreements">{t('shared.agreements.see')}</Link>
+      <StatusBadge tone="wait">{t(agreementStates.words.ASKED)}</StatusBadge> {localize(about)}{' '}
+      <Link href="/me/agreements">{t('shared.agreements.see')}</Link>
     </p>
   ))
 }

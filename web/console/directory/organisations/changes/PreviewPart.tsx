@@ -1,12 +1,12 @@
 import type { z } from 'zod'
 import type { Preview } from '#contract/directory/organisations'
-import { useSay, useT } from '../../../../shared/i18n.ts'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 
 /** What the document would do, to how many, and every reason why it cannot be done. */
 export function PreviewPart({ preview, waiting }: { preview: z.output<typeof Preview> | undefined; waiting: boolean }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   return (
     <section>
       <h3>{t('console.preview.title')}</h3>
@@ -16,7 +16,7 @@ export function PreviewPart({ preview, waiting }: { preview: z.output<typeof Pre
         <>
           <ul className="effects points">
             {preview.effects.map((effect) => (
-              <li key={effect.zh}>{say(effect)}</li>
+              <li key={effect.zh}>{localize(effect)}</li>
             ))}
           </ul>
           <p>
@@ -27,7 +27,7 @@ export function PreviewPart({ preview, waiting }: { preview: z.output<typeof Pre
               <ul className="blockers points">
                 {preview.blockers.map((blocker) => (
                   <li key={blocker.zh}>
-                    <Mark tone="bad">{say(blocker)}</Mark>
+                    <StatusBadge tone="bad">{localize(blocker)}</StatusBadge>
                   </li>
                 ))}
               </ul>
@@ -39,7 +39,7 @@ export function PreviewPart({ preview, waiting }: { preview: z.output<typeof Pre
               <ul className="effects points">
                 {preview.findings.map((finding) => (
                   <li key={finding.ruleId}>
-                    <Mark tone={finding.excepted ? 'calm' : 'wait'}>{say(finding.sentence)}</Mark>
+                    <StatusBadge tone={finding.excepted ? 'calm' : 'wait'}>{localize(finding.sentence)}</StatusBadge>
                   </li>
                 ))}
               </ul>

@@ -6,7 +6,7 @@ import { showDay } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
-import { useMay } from '../../../ui/permissions.ts'
+import { usePermission } from '../../../ui/permissions.ts'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
 import { Facts } from '../../../ui/list/Facts.tsx'
 import { BasicsForm } from './BasicsForm.tsx'
@@ -23,7 +23,7 @@ interface BasicsProps {
 export function Basics({ organisation, isToday }: BasicsProps) {
   const t = useT()
   const language = useLanguage()
-  const may = useMay()
+  const may = usePermission()
   const isOutside = useSession().me.zone !== 'intranet'
   const [correctingId, setCorrectingId] = useState<string | null>(null)
   const area = useOperation(getArea, { params: { code: organisation.areaCode } }, { enabled: isOutside }).data

@@ -1,28 +1,28 @@
 import { severities } from '#contract/directory/organisations'
-import { useSay, useT } from '../../../../shared/i18n.ts'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { Why } from '../../../ui/list/Why.tsx'
 import type { Organisation } from './organisation.ts'
 
 /** Thresholds that are not met, each with its sentence and its rule; exceptions approved by the superior are marked. */
 export function Findings({ findings }: Pick<Organisation, 'findings'>) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   return (
     <section aria-labelledby="findings">
       <h2 id="findings">{t('console.organisation.findings')}</h2>
       {findings.length === 0 ? (
         <p>
-          <Mark tone="ok">{t('console.organisation.noFindings')}</Mark>
+          <StatusBadge tone="ok">{t('console.organisation.noFindings')}</StatusBadge>
         </p>
       ) : (
         <ul className="lined">
           {findings.map((finding) => (
             <li key={finding.ruleId}>
-              <Mark tone={finding.excepted ? 'calm' : finding.severity === 'DUTY' ? 'late' : 'wait'}>
+              <StatusBadge tone={finding.excepted ? 'calm' : finding.severity === 'DUTY' ? 'late' : 'wait'}>
                 {t(finding.excepted ? 'console.organisation.excepted' : severities.words[finding.severity])}
-              </Mark>
-              <p>{say(finding.sentence)}</p>
+              </StatusBadge>
+              <p>{localize(finding.sentence)}</p>
               <Why ruleId={finding.ruleId} />
             </li>
           ))}

@@ -7,9 +7,9 @@ import { CallButton } from '../../../../shared/core/rooms/late.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { DayField } from '../../../ui/field/DayField.tsx'
 import { useToday } from '../../../ui/field/today.ts'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { useAddress } from '../../../ui/address.ts'
-import { useMay } from '../../../ui/permissions.ts'
+import { usePermission } from '../../../ui/permissions.ts'
 import { Basics } from './Basics.tsx'
 import { Findings } from './Findings.tsx'
 import { Exports } from '../../../portal/papers/Exports.tsx'
@@ -22,13 +22,13 @@ export function OrganisationPage({ organisation }: { organisation: Organisation 
   const t = useT()
   const language = useLanguage()
   const address = useAddress()
-  const may = useMay()
+  const may = usePermission()
   const isOutside = useSession().me.zone !== 'intranet'
   const today = useToday()
   const chosen = address.get('asOf')
   // What will be is not known.
   const asOf = chosen !== undefined && chosen < today ? chosen : undefined
-  const asked = useOperation(
+  const request = useOperation(
     getOrganisation,
     { params: { organisationId: organisation.id }, query: asOf === undefined ? {} : { asOf } },
     { keep: true },
@@ -64,7 +64,7 @@ export function OrganisationPage({ organisation }: { organisation: Organisation 
       {asOf !== undefined && asOf < organisation.establishedOn ? (
         <p className="note">{t('console.organisation.notYet', { day: showDay(organisation.establishedOn, language) })}</p>
       ) : (
-        <Answer asked={asked}>
+        <QueryBoundary asked={request}>
           {(shown) => (
             <div className="columns cards">
               <Basics organisation={shown} isToday={asOf === undefined} />
@@ -80,7 +80,7 @@ export function OrganisationPage({ organisation }: { organisation: Organisation 
               </div>
             </div>
           )}
-        </Answer>
+        </QueryBoundary>
       )}
     </div>
   )

@@ -6,7 +6,7 @@ import type { Questions } from '../../../../shared/questions.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
-import { useMay } from '../../../ui/permissions.ts'
+import { usePermission } from '../../../ui/permissions.ts'
 import { useUndo } from '../../../ui/undo.tsx'
 import { Facts } from '../../../ui/list/Facts.tsx'
 import type { Organisation } from './organisation.ts'
@@ -21,7 +21,7 @@ interface ParticularsProps {
 export function Particulars({ organisation, isToday }: ParticularsProps) {
   const t = useT()
   const language = useLanguage()
-  const may = useMay()
+  const may = usePermission()
   const tell = useUndo()
   const saving = useAction(putParticulars)
   /** What stood there when the form was opened; null while it is closed. */

@@ -2,28 +2,28 @@
 import { Fragment, useState } from 'react'
 import { listPosts } from '#contract/portal/posts'
 import { showDay } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
-import { usePages } from '../../../../shared/query.ts'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { usePagedOperation } from '../../../../shared/query.ts'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
 import { EndPost } from '../../../portal/identity/posts/EndPost.tsx'
 import { Secretary } from './Secretary.tsx'
 
 export function PostsPart({ organisationId }: { organisationId: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const [endingId, setEndingId] = useState<string>()
   // Those with an office come first; a branch's members follow when they are asked for.
-  const asked = usePages(listPosts, { params: { organisationId }, query: { limit: 8 } })
-  const secretary = asked.data?.pages[0]?.secretary
+  const request = usePagedOperation(listPosts, { params: { organisationId }, query: { limit: 8 } })
+  const secretary = request.data?.pages[0]?.secretary
   const leave = () => setEndingId(undefined)
   return (
     <section aria-labelledby="posts">
       <h2 id="posts">{t('console.posts.here')}</h2>
       <p className="quiet">{t('console.posts.hereNote')}</p>
       {secretary && <Secretary organisationId={organisationId} secretary={secretary} />}
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items }) =>
           items.length === 0 ? (
             <>
@@ -44,7 +44,7 @@ export function PostsPart({ organisationId }: { organisationId: string }) {
                 {items.map((post) => (
                   <Fragment key={post.id}>
                     <tr>
-                      <td>{say(post.roleName)}</td>
+                      <td>{localize(post.roleName)}</td>
                       <td>{post.personName}</td>
                       <td>{showDay(post.from, language)}</td>
                       <td>
@@ -53,7 +53,7 @@ export function PostsPart({ organisationId }: { organisationId: string }) {
                             type="button"
                             className="link"
                             aria-expanded={post.id === endingId}
-                            aria-label={t('console.posts.endOf', { name: post.personName, role: say(post.roleName) })}
+                            aria-label={t('console.posts.endOf', { name: post.personName, role: localize(post.roleName) })}
                             onClick={() => setEndingId(post.id)}
                           >
                             {t('console.posts.end')}
@@ -74,10 +74,10 @@ export function PostsPart({ organisationId }: { organisationId: string }) {
             </table>
           )
         }
-      </Answer>
-      {asked.hasNextPage && (
-        <button type="button" className="link" disabled={asked.isFetchingNextPage} onClick={() => void asked.fetchNextPage()}>
-          {t(asked.isFetchingNextPage ? 'shared.loading' : 'console.more')}
+      </QueryBoundary>
+      {request.hasNextPage && (
+        <button type="button" className="link" disabled={request.isFetchingNextPage} onClick={() => void request.fetchNextPage()}>
+          {t(request.isFetchingNextPage ? 'shared.loading' : 'console.more')}
         </button>
       )}
     </section>

@@ -4,8 +4,8 @@ import type { z } from 'zod'
 import { type listPosts, putOffice } from '#contract/portal/posts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
-import { Refusal } from '../../../ui/field/Field.tsx'
-import { useMay } from '../../../ui/permissions.ts'
+import { FormError } from '../../../ui/field/Field.tsx'
+import { usePermission } from '../../../ui/permissions.ts'
 
 interface SecretaryProps {
   organisationId: string
@@ -14,13 +14,13 @@ interface SecretaryProps {
 
 export function Secretary({ organisationId, secretary: { memberId, name, asked } }: SecretaryProps) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   const asking = useAction(putOffice)
   const ask = () => void asking.run({ params: { organisationId, memberId } }).catch(() => {})
   return (
     <>
       <p>{t(asked ? 'console.posts.secretaryAsked' : 'console.posts.secretaryWithout', { name })}</p>
-      <Refusal problem={asking.problem} />
+      <FormError problem={asking.problem} />
       {!asked && may('change:organisation') && (
         <Button loading={asking.busy} onClick={ask}>
           {t('console.posts.askForSecretary')}

@@ -1,6 +1,6 @@
 /** Loads the texts about an organisation's area and founding date. */
-import { addWords } from '../../../../shared/i18n.ts'
+import { addTranslations } from '../../../../shared/i18n.ts'
 import en from '../../../../shared/directory/organisations/i18n/basics.en.json'
 import zh from '../../../../shared/directory/organisations/i18n/basics.zh.json'
 
-addWords({ basics: zh }, { basics: en })
+addTranslations({ basics: zh }, { basics: en })

@@ -2,14 +2,14 @@ import { searchOrganisations } from '#contract/directory/organisations'
 import { useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 
 /** Organisations found by characters, pinyin or initials, each with where it stands. */
 export function Found({ q, onChoose }: { q: string; onChoose: (organisationId: string) => void }) {
   const t = useT()
   const found = useOperation(searchOrganisations, { query: { q, limit: 50 } }, { keep: true })
   return (
-    <Answer asked={found}>
+    <QueryBoundary asked={found}>
       {({ items, next }) =>
         items.length === 0 ? (
           <Empty text={t('console.tree.none', { q })} />
@@ -27,6 +27,6 @@ export function Found({ q, onChoose }: { q: string; onChoose: (organisationId: s
           </ul>
         )
       }
-    </Answer>
+    </QueryBoundary>
   )
 }

@@ -5,7 +5,7 @@ import { getOrganisation } from '#contract/directory/organisations'
 import { useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { SearchField } from '../../../ui/field/SearchField.tsx'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { pathTo } from '../../../ui/address.ts'
 import { pageAt } from '../../../ui/areas.ts'
 import { ImportButton, useMayImport } from '../../../administration/imports/ImportButton.tsx'
@@ -53,7 +53,7 @@ export function OrganisationTree({ rootId, selectedId }: { rootId: string; selec
           }}
         />
       ) : (
-        <Answer asked={root}>
+        <QueryBoundary asked={root}>
           {(organisation) => (
             <ul
               role="tree"
@@ -65,7 +65,7 @@ export function OrganisationTree({ rootId, selectedId }: { rootId: string; selec
               <TreeItem organisation={organisation} level={1} open={open} selectedId={selectedId} />
             </ul>
           )}
-        </Answer>
+        </QueryBoundary>
       )}
       {root.data?.children === 0 && mayImport('organisations', rootId) && (
         <Empty image={Empty.PRESENTED_IMAGE_SIMPLE} description={t('basics.empty')}>

@@ -47,13 +47,13 @@ export function TreeItem({ organisation, level, open, selectedId }: TreeItemProp
 
 function Below({ id, level, ...rest }: Omit<TreeItemProps, 'organisation'> & { id: string }) {
   const t = useT()
-  const asked = useOperation(listChildOrganisations, { params: { organisationId: id }, query: {} })
-  if (asked.data === undefined) {
+  const request = useOperation(listChildOrganisations, { params: { organisationId: id }, query: {} })
+  if (request.data === undefined) {
     return (
       <div className="tree-state" role="status">
-        {asked.error ? asked.error.message : t('shared.loading')}
-        {asked.error && (
-          <button type="button" className="link" onClick={() => void asked.refetch()}>
+        {request.error ? request.error.message : t('shared.loading')}
+        {request.error && (
+          <button type="button" className="link" onClick={() => void request.refetch()}>
             {t('shared.retry')}
           </button>
         )}
@@ -62,7 +62,7 @@ function Below({ id, level, ...rest }: Omit<TreeItemProps, 'organisation'> & { i
   }
   return (
     <ul role="group">
-      {asked.data.items.map((child) => (
+      {request.data.items.map((child) => (
         <TreeItem key={child.id} organisation={child} level={level} {...rest} />
       ))}
     </ul>

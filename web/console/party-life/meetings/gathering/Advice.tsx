@@ -1,5 +1,5 @@
 import { checkRecord } from '#contract/party-life/record'
-import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { Why } from '../../../ui/list/Why.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
@@ -7,7 +7,7 @@ import type { Gathering } from '../../../../shared/party-life/meetings/gathering
 /** The record check, before signing and before confirming: sentences to think about. It hinders nothing and is kept nowhere. */
 export function Advice({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { data } = useOperation(checkRecord, { params: { organisationId: gathering.organisationId, gatheringId: gathering.id } })
   if (data === undefined) return null
   return (
@@ -19,7 +19,7 @@ export function Advice({ gathering }: { gathering: Gathering }) {
         <ul className="points">
           {data.items.map(({ sentence, ruleId }) => (
             <li key={sentence.zh}>
-              {say(sentence)} <Why ruleId={ruleId} />
+              {localize(sentence)} <Why ruleId={ruleId} />
             </li>
           ))}
         </ul>

@@ -8,7 +8,7 @@ import { useUndo } from '../../../ui/undo.tsx'
 /** The agenda, a line for each item: Enter adds the next, Alt with an arrow moves one. */
 export function AgendaFields({ planning: { plan, agenda, wrong } }: { planning: Planning }) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const list = useRef<HTMLOListElement>(null)
   const focus = (at: number) => requestAnimationFrame(() => list.current?.querySelectorAll('input')[at]?.focus())
 
@@ -21,7 +21,7 @@ export function AgendaFields({ planning: { plan, agenda, wrong } }: { planning: 
     const item = plan.agenda[at]
     if (item === undefined) return
     agenda.remove(item)
-    if (item.title !== '') say(t('console.agenda.removed'), () => agenda.put(plan.agenda))
+    if (item.title !== '') toast(t('console.agenda.removed'), () => agenda.put(plan.agenda))
     focus(Math.max(at - 1, 0))
   }
 

@@ -9,7 +9,7 @@ import { VoteFields } from './VoteFields.tsx'
 /** Item by item: what was said, and what was decided with which votes. */
 export function AgendaMinutes({ recording }: { recording: Recording }) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const { gathering, record, change, items, votes, wrong } = recording
   const { agenda, speeches } = record
   const { rows } = useRoll(gathering)
@@ -31,7 +31,7 @@ export function AgendaMinutes({ recording }: { recording: Recording }) {
               aria-label={t('console.removeNamed', { name: item.title })}
               onClick={() => {
                 items.remove(item)
-                say(t('console.agenda.removed'), () => change({ agenda, speeches, votes: record.votes }))
+                toast(t('console.agenda.removed'), () => change({ agenda, speeches, votes: record.votes }))
               }}
             >
               {t('console.remove')}
@@ -56,7 +56,7 @@ export function AgendaMinutes({ recording }: { recording: Recording }) {
                   onChange={(part) => votes.set(vote, part)}
                   onRemove={() => {
                     votes.remove(vote)
-                    say(t('console.resolution.removed'), () => change({ votes: record.votes }))
+                    toast(t('console.resolution.removed'), () => change({ votes: record.votes }))
                   }}
                 />
               ),

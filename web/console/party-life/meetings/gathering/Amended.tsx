@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { showMoment } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 
 /** Corrections of these stand beside the very text. */
@@ -9,7 +9,7 @@ const beside = ['title', 'place', 'minutes']
 /** A part of the record with the corrections made to it: old text struck through, who, when and why. Without a field: all that stand nowhere else. */
 export function Amended({ gathering, field, children }: { gathering: Gathering; field?: string; children?: ReactNode }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const amendments = gathering.amendments.filter((amendment) =>
     field === undefined ? !beside.includes(amendment.field) : amendment.field === field,
@@ -22,9 +22,9 @@ export function Amended({ gathering, field, children }: { gathering: Gathering; 
         {amendments.map((amendment) => (
           <li key={amendment.id}>
             <p className="prose">
-              {field === undefined && <b>{say(amendment.words.what)} </b>}
-              <del>{say(amendment.words.old)}</del>
-              <ins>{say(amendment.words.new)}</ins>
+              {field === undefined && <b>{localize(amendment.words.what)} </b>}
+              <del>{localize(amendment.words.old)}</del>
+              <ins>{localize(amendment.words.new)}</ins>
             </p>
             <p className="quiet">
               {t('console.amend.by', { name: amendment.byName, at: showMoment(amendment.at, language), reason: amendment.reason })}

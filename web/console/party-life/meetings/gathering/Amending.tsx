@@ -29,7 +29,7 @@ export function Amending({ gathering }: { gathering: Gathering }) {
 
 function AmendForm({ gathering, onDone }: { gathering: Gathering; onDone: () => void }) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const [blank] = useState(() => noAmendment(gathering))
   const draft = useDraft(`amendment.${gathering.id}`, blank)
   const { asks, isSame, body } = useAmending(gathering, draft)
@@ -42,7 +42,7 @@ function AmendForm({ gathering, onDone }: { gathering: Gathering; onDone: () => 
       action={amending}
       onSend={({ id }) => amending.run(amendGathering, { body }, { amendmentId: id })}
       onDone={() => {
-        say(t('console.amend.done'))
+        toast(t('console.amend.done'))
         onDone()
       }}
       act={t('shared.amend.act')}

@@ -3,7 +3,7 @@ import type { FormEvent } from 'react'
 import { type Call, useCalling } from '../../../../shared/party-life/meetings/calling.ts'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
 import { Asked } from '../../../ui/field/Form.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
 
@@ -16,13 +16,13 @@ interface CallingProps {
 /** With the reason that others are told. */
 export function Calling({ what, gathering, onDone }: CallingProps) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const { title, consequence, act, danger, asks, answers, isSame, send, busy, problem } = useCalling(gathering, what)
 
   async function submit(event: FormEvent) {
     event.preventDefault()
     await send()
-    say(t(`console.steps.${what}Done`))
+    toast(t(`console.steps.${what}Done`))
     onDone()
   }
 
@@ -30,7 +30,7 @@ export function Calling({ what, gathering, onDone }: CallingProps) {
     <form onSubmit={(event) => void submit(event).catch(() => {})} aria-label={title}>
       <p>{consequence}</p>
       <Asked {...answers} asks={asks} wrong={(name) => problem?.of(`body.${name}`)} />
-      <Refusal problem={problem} except={['body.']} />
+      <FormError problem={problem} except={['body.']} />
       <div className="buttons">
         <Button htmlType="submit" type="primary" danger={danger} loading={busy} disabled={answers.value.reason.trim() === '' || isSame}>
           {act}

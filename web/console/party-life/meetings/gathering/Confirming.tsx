@@ -4,7 +4,7 @@ import { segmentKinds } from '#contract/party-life/meetings'
 import { confirmGathering } from '#contract/party-life/record'
 import { useConfirmers } from '../../../../shared/party-life/meetings/confirmers.ts'
 import { useT } from '../../../../shared/i18n.ts'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
 import { Advice } from './Advice.tsx'
 import { Calling } from './Calling.tsx'
@@ -19,7 +19,7 @@ interface ConfirmingProps {
 /** 确认: by somebody who changed no part of the record; afterwards only corrections are possible, and it says so first. */
 export function Confirming({ gathering, onEdit }: ConfirmingProps) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const confirmers = useConfirmers()
   const confirming = useStep(gathering)
   const [wrong, setWrong] = useState(false)
@@ -36,14 +36,14 @@ export function Confirming({ gathering, onEdit }: ConfirmingProps) {
             </p>
           )}
           <Advice gathering={gathering} />
-          <Refusal problem={confirming.problem} />
+          <FormError problem={confirming.problem} />
           <Button
             type="primary"
             loading={confirming.busy}
             onClick={() =>
               void confirming
                 .run(confirmGathering, { body: { version: gathering.version } })
-                .then(() => say(t('console.confirm.done')))
+                .then(() => toast(t('console.confirm.done')))
                 .catch(() => {})
             }
           >

@@ -1,8 +1,8 @@
 import { dutyStates, listDuties } from '#contract/party-life/duties'
-import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { dutyTones } from '../../duties/columns.tsx'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { Why } from '../../../ui/list/Why.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 
@@ -12,8 +12,8 @@ const soonMilliseconds = 1500
 /** Which duties this gathering has fulfilled, with nothing entered twice. */
 export function Fulfilled({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const say = useSay()
-  const asked = useOperation(
+  const localize = useLocalize()
+  const request = useOperation(
     listDuties,
     {
       params: { organisationId: gathering.organisationId },
@@ -21,18 +21,18 @@ export function Fulfilled({ gathering }: { gathering: Gathering }) {
     },
     gathering.state === 'CONFIRMED' ? { refetchInterval: soonMilliseconds } : {},
   )
-  const duties = asked.data?.items.filter((duty) => duty.gatheringIds.includes(gathering.id)) ?? []
+  const duties = request.data?.items.filter((duty) => duty.gatheringIds.includes(gathering.id)) ?? []
   return (
     <section className="fulfilled" aria-labelledby="fulfilled">
       <h3 id="fulfilled">{t('console.fulfilled.title')}</h3>
       <div role="status">
-        {asked.error && <p className="quiet">{asked.error.message}</p>}
-        {asked.data && duties.length === 0 && <p className="quiet">{t('console.fulfilled.none')}</p>}
+        {request.error && <p className="quiet">{request.error.message}</p>}
+        {request.data && duties.length === 0 && <p className="quiet">{t('console.fulfilled.none')}</p>}
         <ul className="lined">
           {duties.map((duty) => (
             <li key={`${duty.ruleId}${duty.period}`}>
-              <Mark tone={dutyTones[duty.state]}>{t(dutyStates.words[duty.state])}</Mark>
-              <p>{say(duty.why)}</p>
+              <StatusBadge tone={dutyTones[duty.state]}>{t(dutyStates.words[duty.state])}</StatusBadge>
+              <p>{localize(duty.why)}</p>
               <Why ruleId={duty.ruleId} version={duty.ruleVersion} />
             </li>
           ))}

@@ -9,9 +9,9 @@ import { collectsAt } from '../../../../shared/membership/dues/collectsAt.ts'
 import { type Gathering, useGathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useSession } from '../../../../shared/session.tsx'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { backTo, pathTo, useAddress } from '../../../ui/address.ts'
-import { useMay } from '../../../ui/permissions.ts'
+import { usePermission } from '../../../ui/permissions.ts'
 import { Printing } from '../../../portal/papers/Printing.tsx'
 import { Amending } from './Amending.tsx'
 import { Confirming } from './Confirming.tsx'
@@ -55,7 +55,7 @@ export function GatheringPage({ selectedId, branchId, gatheringId }: GatheringPa
           title={address.get('title')}
         />
       ) : (
-        <Answer asked={asked}>{(gathering) => <Whole gathering={gathering} />}</Answer>
+        <QueryBoundary asked={asked}>{(gathering) => <Whole gathering={gathering} />}</QueryBoundary>
       )}
     </div>
   )
@@ -63,7 +63,7 @@ export function GatheringPage({ selectedId, branchId, gatheringId }: GatheringPa
 
 function Whole({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const amends = useMay()('amend:gathering', gathering.organisationId)
+  const amends = usePermission()('amend:gathering', gathering.organisationId)
   const { post } = useSession()
   const [editing, setEditing] = useState(false)
   const can = (step: GatheringStep) => gathering.may.includes(step)

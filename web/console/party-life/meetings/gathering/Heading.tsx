@@ -1,16 +1,16 @@
 import { gatheringModes, gatheringStates, segmentKinds } from '#contract/party-life/meetings'
 import { showMoment } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useVerdict, verdictsToShow } from '../../../../shared/party-life/meetings/verdicts.ts'
 import { stateTones } from '../gatherings/rows.ts'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { useRoll } from './roll.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 
 /** What it is, how far it has come, and the arithmetic of who is there, as it changes. */
 export function Heading({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const look = useVerdict()
   const { rows, waiting } = useRoll(gathering)
@@ -21,7 +21,7 @@ export function Heading({ gathering }: { gathering: Gathering }) {
     <header className="gathering-head">
       <div>
         <h2>{gathering.title}</h2>
-        <Mark tone={stateTones[gathering.state]}>{t(gatheringStates.words[gathering.state])}</Mark>
+        <StatusBadge tone={stateTones[gathering.state]}>{t(gatheringStates.words[gathering.state])}</StatusBadge>
         {gathering.lateEntry && <span className="tag">{t('console.gathering.late')}</span>}
       </div>
       <p className="quiet">
@@ -35,10 +35,10 @@ export function Heading({ gathering }: { gathering: Gathering }) {
             <ul>
               {verdicts.map((verdict) => (
                 <li key={verdict.segmentId}>
-                  <Mark tone={look(verdict).tone}>
+                  <StatusBadge tone={look(verdict).tone}>
                     {t(segmentKinds.words[verdict.kind])} {look(verdict).word}
-                  </Mark>
-                  <span>{say(verdict.sentence)}</span>
+                  </StatusBadge>
+                  <span>{localize(verdict.sentence)}</span>
                 </li>
               ))}
             </ul>

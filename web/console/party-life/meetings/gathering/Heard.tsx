@@ -4,7 +4,7 @@ import { showMoment } from '../../../../shared/dates.ts'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { Voice } from '../../../../shared/party-life/meetings/Voice.tsx'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
 
 /** What members said from the way, and whether it counts as present online. */
 export function Heard({ gathering }: { gathering: Gathering }) {
@@ -15,7 +15,7 @@ export function Heard({ gathering }: { gathering: Gathering }) {
   return (
     <section aria-labelledby="heard">
       <h3 id="heard">{t('shared.way.title')}</h3>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
       <ul>
         {contributions.map(({ id, name, text, voice, deviceAt, decided, choices }) => (
           <li key={id}>

@@ -6,10 +6,10 @@ import { same } from '#contract/portal/merge'
 import { putRecord } from '#contract/party-life/record'
 import { proposedEnd } from '#rules'
 import { type Gathering, useReadAgain, useStep } from '../../../../shared/party-life/meetings/gathering.ts'
-import { useT, word } from '../../../../shared/i18n.ts'
+import { useT, translate } from '../../../../shared/i18n.ts'
 import { type Recorded, useOnRecord, useRecording, writtenOn } from '../../../../shared/party-life/meetings/record.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
 import { useSaveKey } from '../../../ui/field/first.ts'
 import { Asked } from '../../../ui/field/Form.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
@@ -23,7 +23,7 @@ const endOf = ({ actualStart, plannedStart, plannedEnd }: Gathering, now: string
 
 export function Minutes({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const form = useRef<HTMLFormElement>(null)
   const onRecord = useOnRecord(gathering, endOf)
   const draft = useDraft<Recorded>(`record.${gathering.id}`, onRecord)
@@ -42,14 +42,14 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
     if (!same(record.upon, writtenOn(now))) return
     await putting.run(putRecord, { body: recording.body(now) })
     draft.clear()
-    say(t('console.minutes.saved'))
+    toast(t('console.minutes.saved'))
   }
 
   useSaveKey(form, () => void save().catch(() => {}))
 
   function drop() {
     draft.clear()
-    say(t('console.draft.dropped'), () => draft.set(record))
+    toast(t('console.draft.dropped'), () => draft.set(record))
   }
 
   return (
@@ -86,7 +86,7 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
         wrong={wrong}
       />
       <Files title={t('console.files.title')} files={record.files} onFiles={(files) => change({ files })} />
-      <Refusal problem={problem} except={['body.']} />
+      <FormError problem={problem} except={['body.']} />
       <div className="buttons sticky">
         <Button
           type={draft.changed || gathering.state === 'IN_PROGRESS' ? 'primary' : 'default'}
@@ -127,7 +127,7 @@ function linesOf(record: Recorded, { roster }: Gathering): Lines<Recorded['upon'
     resolutions: votes
       .map(({ title, kind, ballot, agree, against, abstain, writtenOpinions, papers }) => {
         const counts = [agree, against, abstain, writtenOpinions, ...Object.values(papers ?? {})]
-        return [title, word(resolutionKinds.words[kind]), word(ballots.words[ballot]), counts.join('/')].join(' · ')
+        return [title, translate(resolutionKinds.words[kind]), translate(ballots.words[ballot]), counts.join('/')].join(' · ')
       })
       .join('\n'),
     fileIds: files.map(({ name }) => name).join('\n'),

@@ -4,7 +4,7 @@ import { useState } from 'react'
 import { getOpening, openToGuests } from '#contract/party-life/hosts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 
@@ -33,7 +33,7 @@ export function Opening({ gathering }: { gathering: Gathering }) {
         {t(open ? 'console.opening.isOpen' : 'console.opening.isShut')}
       </label>
       <p className="quiet">{t('console.opening.note')}</p>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </section>
   )
 }

@@ -9,12 +9,12 @@ import { isCommittee } from '#contract/roles'
 import { planned } from '#contract/portal/sync'
 import { dayOf } from '../../../../shared/dates.ts'
 import { type Gathering, useReadAgain, useStep } from '../../../../shared/party-life/meetings/gathering.ts'
-import { useT, word } from '../../../../shared/i18n.ts'
+import { useT, translate } from '../../../../shared/i18n.ts'
 import { type Kind, newPlan, type Planned, type Planning, planOf, usePlanning } from '../../../../shared/party-life/meetings/plan.ts'
 import { nameIn } from '../../../../shared/questions.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
 import { useSaveKey } from '../../../ui/field/first.ts'
 import { pathToGathering } from '../../../ui/address.ts'
 import { useUndo } from '../../../ui/undo.tsx'
@@ -60,7 +60,7 @@ interface PlanFormProps {
 
 function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanFormProps) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const form = useRef<HTMLFormElement>(null)
   const upon = before && planned(before)
   const draft = useDraft<Planned & { upon: typeof upon }>(`plan.${before?.id ?? `new.${organisationId}`}`, { ...saved, upon })
@@ -88,7 +88,7 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
     if (now && !same(draft.value.upon, planned(now))) return
     const gathering = await putting.run(putGathering, { body: { ...planning.body(), version: now?.version } })
     draft.clear()
-    say(t('console.plan.saved'))
+    toast(t('console.plan.saved'))
     onSaved(gathering)
   }
 
@@ -97,7 +97,7 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
   function drop() {
     const typed = draft.value
     draft.clear()
-    say(t('console.draft.dropped'), () => draft.set(typed))
+    toast(t('console.draft.dropped'), () => draft.set(typed))
   }
 
   return (
@@ -117,13 +117,13 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
           plan={plan}
           onAdded={(gathering) => {
             draft.clear()
-            say(t('console.plan.added'))
+            toast(t('console.plan.added'))
             onSaved(gathering)
           }}
         />
       )}
       <AgendaFields planning={planning} />
-      <Refusal problem={putting.problem} except={['body.']} />
+      <FormError problem={putting.problem} except={['body.']} />
       <div className="buttons sticky">
         <Button
           type={before === undefined || draft.changed ? 'primary' : 'default'}
@@ -151,9 +151,9 @@ function linesOf(plan: Planned, { asks }: Planning): Lines<ReturnType<typeof pla
   const { title, segments, groupId, mode, place, day, from, until, hostName, agenda, guests } = plan
   return {
     title: title ?? '',
-    segments: segments.map(({ kind }) => word(segmentKinds.words[kind])).join('\n'),
+    segments: segments.map(({ kind }) => translate(segmentKinds.words[kind])).join('\n'),
     groupId: asks.groupId ? nameIn(asks.groupId, groupId) : '',
-    mode: word(gatheringModes.words[mode]),
+    mode: translate(gatheringModes.words[mode]),
     place,
     plannedStart: `${day} ${from}`,
     plannedEnd: until,

@@ -8,7 +8,7 @@ import { Asked } from '../../../ui/field/Form.tsx'
 import { PersonField } from '../../../ui/field/PersonField.tsx'
 import { SomeOf } from '../../../ui/field/SomeOf.tsx'
 import { pathTo } from '../../../ui/address.ts'
-import { useMay } from '../../../ui/permissions.ts'
+import { usePermission } from '../../../ui/permissions.ts'
 import { isBranch } from '../../../directory/organisations/organisation/organisation.ts'
 import { GuestFields } from './GuestFields.tsx'
 
@@ -20,7 +20,7 @@ interface PlanFieldsProps {
 
 export function PlanFields({ branchId, planning, change }: PlanFieldsProps) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   const organisation = useOperation(getOrganisation, { params: { organisationId: branchId }, query: {} }).data
   const { plan, kinds, asks, wrong } = planning
   return (

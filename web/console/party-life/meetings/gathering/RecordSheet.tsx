@@ -1,12 +1,12 @@
 /** The record as a sheet to read and to print on A4: who came, what was said, what was decided, and every later correction beside the text. */
 import { attendanceStates, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
 import { showMoment, showTime } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { Papers } from '../../../../shared/Papers.tsx'
 import { usePutOff } from '../../../../shared/party-life/meetings/postponement.ts'
 import { Names } from '../../../../shared/party-life/meetings/rollParts.tsx'
 import { Facts } from '../../../ui/list/Facts.tsx'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { Amended } from './Amended.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 
@@ -99,7 +99,7 @@ export function RecordSheet({ gathering }: { gathering: Gathering }) {
 
 function Agenda({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   if (gathering.agenda.length === 0) return null
   return (
     <section>
@@ -113,13 +113,13 @@ function Agenda({ gathering }: { gathering: Gathering }) {
               .filter((resolution) => resolution.itemId === item.id)
               .map((resolution) => (
                 <p key={`${resolution.title}${resolution.agree}`}>
-                  <Mark tone={resolution.passed ? 'ok' : 'late'}>
+                  <StatusBadge tone={resolution.passed ? 'ok' : 'late'}>
                     {t(resolution.passed ? 'shared.vote.passed' : 'shared.vote.notPassed')}
-                  </Mark>{' '}
+                  </StatusBadge>{' '}
                   {resolution.title}
                   <small>
                     {t('shared.vote.votes', { agree: resolution.agree, against: resolution.against, abstain: resolution.abstain })}{' '}
-                    {say(resolution.sentence)}
+                    {localize(resolution.sentence)}
                   </small>
                 </p>
               ))}

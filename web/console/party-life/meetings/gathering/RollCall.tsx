@@ -16,7 +16,7 @@ const keys: Record<string, RollRow['state']> = { 1: 'PRESENT_ONSITE', 2: 'PRESEN
 /** 点名: a table of names; digits mark and go on, arrows move. */
 export function RollCall({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const body = useRef<HTMLTableSectionElement>(null)
   const { rows, waiting } = useRoll(gathering)
   const { shown, finder } = useRollParts(rows)
@@ -62,7 +62,7 @@ export function RollCall({ gathering }: { gathering: Gathering }) {
 
   function markRest() {
     mark(unmarked, 'PRESENT_ONSITE')
-    say(t('console.roll.restMarked', { count: unmarked.length }), () => mark(unmarked, 'EXPECTED'))
+    toast(t('console.roll.restMarked', { count: unmarked.length }), () => mark(unmarked, 'EXPECTED'))
   }
 
   return (

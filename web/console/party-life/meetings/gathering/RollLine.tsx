@@ -1,6 +1,6 @@
 import { attendanceStates, capacities, leaveReasons, rollMarkers } from '#contract/party-life/meetings'
 import { showTime } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { Choice } from '../../../ui/field/Choice.tsx'
 import { markable, type RollRow } from './roll.tsx'
 
@@ -15,7 +15,7 @@ interface RollLineProps {
 /** One name. The buttons are for the mouse; the keyboard marks on the row itself. */
 export function RollLine({ row, onTheWay, active, onActive, onMark }: RollLineProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   return (
     <tr
@@ -26,7 +26,7 @@ export function RollLine({ row, onTheWay, active, onActive, onMark }: RollLinePr
       onFocus={onActive}
     >
       <td>
-        <b>{row.name}</b> {row.apart && <small>{say(row.apart)}</small>}
+        <b>{row.name}</b> {row.apart && <small>{localize(row.apart)}</small>}
         {row.capacity !== 'MEMBER' && <span className="tag">{t(capacities.words[row.capacity])}</span>}
       </td>
       <td>{t(row.hasVote ? 'console.yes' : 'console.no')}</td>

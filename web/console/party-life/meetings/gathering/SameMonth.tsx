@@ -1,9 +1,9 @@
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { addToPlan, type Planned } from '../../../../shared/party-life/meetings/plan.ts'
-import { useWork } from '../../../../shared/query.ts'
+import { useAsyncAction } from '../../../../shared/query.ts'
 import { useSameMonth } from '../../../../shared/party-life/meetings/sameMonth.ts'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
 
 interface SameMonthProps {
   branchId: string
@@ -20,7 +20,7 @@ export function SameMonth({ branchId, plan, onAdded }: SameMonthProps) {
     plan.day,
     plan.segments.map(({ kind }) => kind),
   )
-  const adding = useWork((gatheringId: string) => addToPlan({ organisationId: branchId, gatheringId }, plan.segments, plan.agenda))
+  const adding = useAsyncAction((gatheringId: string) => addToPlan({ organisationId: branchId, gatheringId }, plan.segments, plan.agenda))
   if (there.length === 0) return null
   return (
     <div className="note" role="status">
@@ -34,7 +34,7 @@ export function SameMonth({ branchId, plan, onAdded }: SameMonthProps) {
           )}
         </p>
       ))}
-      <Refusal problem={adding.problem} />
+      <FormError problem={adding.problem} />
     </div>
   )
 }

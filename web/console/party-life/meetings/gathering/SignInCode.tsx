@@ -6,7 +6,7 @@ import { CodePicture } from '../../../../shared/CodePicture.tsx'
 import { inHalves } from '../../../../shared/digits.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { platformOrigin } from '../../../../shared/origin.ts'
 
@@ -36,9 +36,9 @@ function Code({ gathering, onHide }: { gathering: Gathering; onHide: () => void 
   const t = useT()
   const wall = useRef<HTMLDivElement>(null)
   const params = { organisationId: gathering.organisationId, gatheringId: gathering.id }
-  const asked = useOperation(getSignInCode, { params }, { refetchInterval: freshMilliseconds })
+  const request = useOperation(getSignInCode, { params }, { refetchInterval: freshMilliseconds })
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(code) => (
         <>
           <div className="code-wall" ref={wall}>
@@ -57,6 +57,6 @@ function Code({ gathering, onHide }: { gathering: Gathering; onHide: () => void 
           </div>
         </>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }

@@ -8,7 +8,7 @@ import { useUndo } from '../../../ui/undo.tsx'
 /** Who said what, in a line each. */
 export function Speeches({ recording: { gathering, record, change, speeches, wrong: wrongIn } }: { recording: Recording }) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   return (
     <section className="speeches" aria-labelledby="speeches">
       <h4 id="speeches">{t('console.speech.title')}</h4>
@@ -36,7 +36,7 @@ export function Speeches({ recording: { gathering, record, change, speeches, wro
             <Button
               onClick={() => {
                 speeches.remove(speech)
-                say(t('console.speech.removed'), () => change({ speeches: record.speeches }))
+                toast(t('console.speech.removed'), () => change({ speeches: record.speeches }))
               }}
             >
               {t('console.remove')}

@@ -1,5 +1,5 @@
 import { nameOfField } from '#contract/portal/sync'
-import { useSay } from '../../../../shared/i18n.ts'
+import { useLocalize } from '../../../../shared/i18n.ts'
 import { Differing } from '../../../ui/list/Differing.tsx'
 
 /** Each field of what is sent, in words. */
@@ -14,9 +14,9 @@ interface StaleProps<Sent> {
 
 /** Somebody saved the plan or the record meanwhile. */
 export function Stale<Sent extends object>({ mine, theirs, onKeepMine, onTake }: StaleProps<Sent>) {
-  const say = useSay()
+  const localize = useLocalize()
   const fields = (Object.keys(mine) as (keyof Sent & string)[])
     .filter((key) => mine[key] !== theirs[key])
-    .map((key) => ({ key, name: say(nameOfField(key)), mine: mine[key], theirs: theirs[key] }))
+    .map((key) => ({ key, name: localize(nameOfField(key)), mine: mine[key], theirs: theirs[key] }))
   return <Differing fields={fields} onKeepMine={onKeepMine} onTake={onTake} />
 }

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useSteps } from '../../../../shared/party-life/meetings/steps.ts'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
 import { Calling } from './Calling.tsx'
 
@@ -50,19 +50,19 @@ export function Steps({ gathering }: { gathering: Gathering }) {
 
 function Next({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const { can, notify, start, takeBack, archive, writesUp, later, busy, problem } = useSteps(gathering)
   const [calling, setCalling] = useState<'postpone' | 'cancel' | null>(null)
   /** Says what was done, with a way back where there is one; a refusal stands above the buttons. */
   const tell = (step: () => Promise<unknown>, done: string, undo?: () => void) => () => {
-    const then = () => say(done, undo)
+    const then = () => toast(done, undo)
     step().then(then, () => {})
   }
   const back = tell(takeBack, t('console.steps.takenBack'))
   if (gathering.state === 'CANCELLED') return <p>{t('console.steps.cancelled', { reason: gathering.cancelReason })}</p>
   return (
     <>
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
       <div className="buttons">
         {archive && (
           <Button type="primary" loading={busy} onClick={tell(archive, t('console.steps.archived'))}>

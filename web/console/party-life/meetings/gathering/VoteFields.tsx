@@ -3,7 +3,7 @@ import type { Gathering } from '../../../../shared/party-life/meetings/gathering
 import { useT } from '../../../../shared/i18n.ts'
 import { useVote, type Vote } from '../../../../shared/party-life/meetings/votes.ts'
 import { Asked } from '../../../ui/field/Form.tsx'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { Why } from '../../../ui/list/Why.tsx'
 
 interface VoteFieldsProps {
@@ -31,7 +31,7 @@ export function VoteFields({ gathering, vote, wrong, onChange, onRemove }: VoteF
       <div className="judged" data-wide="" role="status">
         {amiss === undefined ? (
           <>
-            <Mark tone={passed ? 'ok' : 'late'}>{word}</Mark>
+            <StatusBadge tone={passed ? 'ok' : 'late'}>{word}</StatusBadge>
             <span>{sum}</span>
             <Why ruleId={ruleId} />
           </>

@@ -3,12 +3,12 @@ import { Button } from 'antd'
 import { useEffect } from 'react'
 import { listGatherings } from '#contract/party-life/meetings'
 import { useT } from '../../../../shared/i18n.ts'
-import { usePages } from '../../../../shared/query.ts'
+import { usePagedOperation } from '../../../../shared/query.ts'
 import { monthAfter, weeksOf } from '../../../ui/field/days.ts'
 import { useToday } from '../../../ui/field/today.ts'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { useAddress } from '../../../ui/address.ts'
-import { Beside } from '../../../ui/list/SplitView.tsx'
+import { SplitView } from '../../../ui/list/SplitView.tsx'
 import type { Organisation } from '../../../directory/organisations/organisation/organisation.ts'
 import { DayPane } from './DayPane.tsx'
 import type { Filter } from './rows.ts'
@@ -34,7 +34,7 @@ export function Calendar({ organisation, filter, onPlan }: CalendarProps) {
   const month = address.get('month') ?? (day ?? today).slice(0, 7)
   const days = weeksOf(month).flat()
   const query = { ...filter, from: days[0], until: days.at(-1), limit: pageSize }
-  const found = usePages(listGatherings, { params: { organisationId: organisation.id }, query })
+  const found = usePagedOperation(listGatherings, { params: { organisationId: organisation.id }, query })
   const { hasNextPage, isFetching, fetchNextPage } = found
   const pages = found.data?.pages.length ?? 0
   useEffect(() => {
@@ -50,7 +50,7 @@ export function Calendar({ organisation, filter, onPlan }: CalendarProps) {
         <Button onClick={() => address.set({ month: undefined, day: undefined })}>{t('console.calendar.today')}</Button>
         <span className="quiet">{t(onPlan ? 'console.calendar.helpPlan' : 'console.calendar.help')}</span>
       </div>
-      <Answer asked={found}>
+      <QueryBoundary asked={found}>
         {({ items }) => (
           <>
             {hasNextPage && pages >= mostPages && <p className="note">{t('console.calendar.tooMany', { most: pageSize * mostPages })}</p>}
@@ -65,12 +65,12 @@ export function Calendar({ organisation, filter, onPlan }: CalendarProps) {
             />
           </>
         )}
-      </Answer>
+      </QueryBoundary>
     </>
   )
   const record =
     day === undefined
       ? null
       : { key: day, title: day, body: <DayPane organisation={organisation} filter={filter} day={day} onPlan={onPlan} /> }
-  return <Beside list={list} record={record} onClose={() => address.set({ day: undefined })} />
+  return <SplitView list={list} record={record} onClose={() => address.set({ day: undefined })} />
 }

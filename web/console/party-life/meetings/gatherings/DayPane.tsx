@@ -3,10 +3,10 @@ import { Link } from 'wouter'
 import { gatheringStates, listGatherings, segmentKinds } from '#contract/party-life/meetings'
 import { showDay, showTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
-import { usePages } from '../../../../shared/query.ts'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { usePagedOperation } from '../../../../shared/query.ts'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { pathToGathering } from '../../../ui/address.ts'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Organisation } from '../../../directory/organisations/organisation/organisation.ts'
 import { type Filter, type Row, stateTones } from './rows.ts'
 
@@ -22,7 +22,7 @@ export function DayPane({ organisation, filter, day, onPlan }: DayPaneProps) {
   const t = useT()
   const language = useLanguage()
   const query = { ...filter, from: day, until: day, limit: 100 }
-  const found = usePages(listGatherings, { params: { organisationId: organisation.id }, query })
+  const found = usePagedOperation(listGatherings, { params: { organisationId: organisation.id }, query })
   return (
     <>
       {onPlan && (
@@ -30,7 +30,7 @@ export function DayPane({ organisation, filter, day, onPlan }: DayPaneProps) {
           {t('console.calendar.plan')}
         </Button>
       )}
-      <Answer asked={found}>
+      <QueryBoundary asked={found}>
         {({ items }) => {
           if (items.length === 0) return <p className="quiet">{t('console.calendar.nothing', { day: showDay(day, language) })}</p>
           return (
@@ -41,7 +41,7 @@ export function DayPane({ organisation, filter, day, onPlan }: DayPaneProps) {
             </ul>
           )
         }}
-      </Answer>
+      </QueryBoundary>
       {found.hasNextPage && <Button onClick={() => void found.fetchNextPage()}>{t('console.more')}</Button>}
     </>
   )
@@ -61,7 +61,7 @@ function OfDay({ row, selectedId }: { row: Row; selectedId: string }) {
         {row.place !== '' && ` · ${row.place}`}
       </p>
       <p>
-        <Mark tone={stateTones[row.state]}>{t(gatheringStates.words[row.state])}</Mark>
+        <StatusBadge tone={stateTones[row.state]}>{t(gatheringStates.words[row.state])}</StatusBadge>
         {row.expected > 0 && (
           <span className="quiet"> {t('console.gathering.headsOf', { present: row.present, expected: row.expected })}</span>
         )}

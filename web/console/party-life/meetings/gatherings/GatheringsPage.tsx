@@ -2,9 +2,9 @@ import { useLocation } from 'wouter'
 import { gatheringStates, listGatherings, segmentKinds } from '#contract/party-life/meetings'
 import { isCommittee } from '#contract/roles'
 import { useT } from '../../../../shared/i18n.ts'
-import { usePages } from '../../../../shared/query.ts'
+import { usePagedOperation } from '../../../../shared/query.ts'
 import { pathTo, pathToGathering, useAddress, useKeptFilters } from '../../../ui/address.ts'
-import { useMay } from '../../../ui/permissions.ts'
+import { usePermission } from '../../../ui/permissions.ts'
 import { Listing } from '../../../ui/list/Listing.tsx'
 import { Tools } from '../../../ui/list/ListPage.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
@@ -18,7 +18,7 @@ const holders = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GENER
 /** 会议和活动: a month at a time, or as a list with filters. */
 export function GatheringsPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const may = useMay()
+  const may = usePermission()
   const [, go] = useLocation()
   useKeptFilters(pathTo(organisation.id, 'gatherings'))
   const listed = useAddress().get('view') === 'list'
@@ -51,7 +51,7 @@ export function GatheringsPage({ organisation }: { organisation: Organisation })
     }),
   })
   const { view: _view, ...chosen } = filters.chosen
-  const asked = usePages(
+  const request = usePagedOperation(
     listGatherings,
     { params: { organisationId: organisation.id }, query: { ...chosen, limit: 100 } },
     { enabled: listed },
@@ -62,10 +62,10 @@ export function GatheringsPage({ organisation }: { organisation: Organisation })
     go(`${pathTo(organisation.id, 'gatherings')}/${organisation.id}/new${day === undefined ? '' : `?day=${day}`}`)
   return (
     <div className="page">
-      <Tools asked={asked} filters={filters} main={mayPlan && { words: t('console.gatherings.plan'), onAct: () => plan() }} />
+      <Tools asked={request} filters={filters} main={mayPlan && { words: t('console.gatherings.plan'), onAct: () => plan() }} />
       {listed ? (
         <Listing
-          asked={asked}
+          asked={request}
           empty={t(`console.gatherings.${filters.narrowed ? 'noneFound' : mayPlan ? 'empty' : 'emptyReader'}`)}
           label={t('console.page.gatherings')}
           columns={columns}

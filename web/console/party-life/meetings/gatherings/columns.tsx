@@ -1,7 +1,7 @@
 import { gatheringStates, segmentKinds } from '#contract/party-life/meetings'
 import { showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../../ui/list/Rows.tsx'
 import { type Row, stateTones } from './rows.ts'
 
@@ -24,7 +24,7 @@ export function useGatheringColumns(named: boolean): Column<Row>[] {
       title: t('console.gathering.state'),
       cell: (row) => (
         <>
-          <Mark tone={stateTones[row.state]}>{t(gatheringStates.words[row.state])}</Mark>
+          <StatusBadge tone={stateTones[row.state]}>{t(gatheringStates.words[row.state])}</StatusBadge>
           {row.lateEntry && <span className="tag">{t('console.gathering.late')}</span>}
         </>
       ),

@@ -11,14 +11,14 @@ import {
   withdrawAgreement,
 } from '#contract/portal/agreements'
 import { showDay, showMoment } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
-import { Field, Refusal } from '../../../ui/field/Field.tsx'
+import { Field, FormError } from '../../../ui/field/Field.tsx'
 import { pathTo } from '../../../ui/address.ts'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
-import { useMay } from '../../../ui/permissions.ts'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
+import { usePermission } from '../../../ui/permissions.ts'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 
 type Agreement = z.output<typeof AgreementShape>
 
@@ -26,9 +26,9 @@ const tones = { ASKED: 'wait', AGREED: 'wait', DONE: 'ok', REFUSED: 'late', WITH
 
 export function Agreements() {
   const t = useT()
-  const asked = useOperation(listAgreements, {})
+  const request = useOperation(listAgreements, {})
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {({ others, mine, decided }) => (
         <>
           <section aria-label={t('shared.agreements.others')}>
@@ -53,18 +53,18 @@ export function Agreements() {
           </section>
         </>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }
 
 function About({ asked: { organisationId, organisationName, about, byName, madeAt, goodUntil } }: { asked: Agreement }) {
   const t = useT()
-  const may = useMay()
-  const say = useSay()
+  const may = usePermission()
+  const localize = useLocalize()
   const language = useLanguage()
   return (
     <>
-      <b>{say(about)}</b>
+      <b>{localize(about)}</b>
       <p className="quiet">
         {t('shared.agreements.by', { name: byName, time: showMoment(madeAt, language) })} ·{' '}
         {t('shared.agreements.until', { day: showDay(goodUntil, language) })}
@@ -93,7 +93,7 @@ function Waiting({ asked }: { asked: Agreement }) {
           <Input maxLength={200} value={reason} onChange={(event) => setReason(event.target.value)} />
         </Field>
       )}
-      <Refusal problem={deciding.problem} except={['body.reason']} />
+      <FormError problem={deciding.problem} except={['body.reason']} />
       <div className="buttons">
         {reason === undefined && (
           <Button type="primary" loading={deciding.busy} onClick={() => decide(true)}>
@@ -121,10 +121,10 @@ function Outcome({ asked, isMine = true }: { asked: Agreement; isMine?: boolean 
     <article className="card">
       <About asked={asked} />
       <p>
-        <Mark tone={tones[asked.state]}>{t(state)}</Mark>{' '}
+        <StatusBadge tone={tones[asked.state]}>{t(state)}</StatusBadge>{' '}
         {asked.reason !== '' && t('shared.agreements.decided', { name: asked.decidedByName, reason: asked.reason })}
       </p>
-      <Refusal problem={withdrawing.problem} />
+      <FormError problem={withdrawing.problem} />
       {isMine && asked.state === 'ASKED' && (
         <div className="buttons">
           <Button loading={withdrawing.busy} onClick={() => void withdrawing.run({ params: { agreementId: asked.id } }).catch(() => {})}>

@@ -3,23 +3,23 @@ import { listSessions, revokeSession } from '#contract/portal/identity'
 import { showDay, showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
-import { Refusal } from '../../../ui/field/Field.tsx'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 
 /** Devices one is signed in on; any of them can be signed out from here. */
 export function Devices() {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const language = useLanguage()
-  const asked = useOperation(listSessions, {})
+  const request = useOperation(listSessions, {})
   const revoking = useAction(revokeSession)
   return (
     <>
       <p className="note">{t('console.devices.note')}</p>
-      <Refusal problem={revoking.problem} />
-      <Answer asked={asked}>
+      <FormError problem={revoking.problem} />
+      <QueryBoundary asked={request}>
         {({ items }) => (
           <table className="plain" aria-label={t('console.page.devices')}>
             <thead>
@@ -38,14 +38,14 @@ export function Devices() {
                   <td>{showDay(session.usedOn, language)}</td>
                   <td>
                     {session.current ? (
-                      <Mark tone="ok">{t('console.devices.this')}</Mark>
+                      <StatusBadge tone="ok">{t('console.devices.this')}</StatusBadge>
                     ) : (
                       <Button
                         size="small"
                         onClick={() =>
                           void revoking
                             .run({ params: { sessionId: session.id } })
-                            .then(() => say(t('console.devices.revoked', { name: session.deviceName })))
+                            .then(() => toast(t('console.devices.revoked', { name: session.deviceName })))
                             .catch(() => {})
                         }
                       >
@@ -58,7 +58,7 @@ export function Devices() {
             </tbody>
           </table>
         )}
-      </Answer>
+      </QueryBoundary>
     </>
   )
 }

@@ -1,25 +1,25 @@
 import { Button, Switch } from 'antd'
 import { getNotificationChoices, listNotifications, putNotificationChoices, readNotification } from '#contract/portal/notifications'
 import { showMoment } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
-import { useAction, useOperation, usePages } from '../../../../shared/query.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { useAction, useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
-import { Refusal } from '../../../ui/field/Field.tsx'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { PlaceLink } from '../../../ui/PlaceLink.tsx'
 
 /** What one was told, newest first, each with why. */
 export function Inbox() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
-  const asked = usePages(listNotifications, { query: { limit: 50 } })
+  const request = usePagedOperation(listNotifications, { query: { limit: 50 } })
   const reading = useAction(readNotification)
   const read = (notificationId: string) => void reading.run({ params: { notificationId } }).catch(() => {})
   return (
     <>
       <Digest />
-      <Answer asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items }) => {
           if (items.length === 0) return <Empty text={t('console.inbox.empty')} />
           return (
@@ -30,13 +30,13 @@ export function Inbox() {
                     <div>
                       <b>
                         <PlaceLink href={item.href} onClick={() => item.readAt === null && read(item.id)}>
-                          {say(item.title)}
+                          {localize(item.title)}
                         </PlaceLink>
                       </b>
                       <time dateTime={item.at}>{showMoment(item.at, language)}</time>
                     </div>
-                    <p>{say(item.body)}</p>
-                    <p className="quiet">{say(item.because)}</p>
+                    <p>{localize(item.body)}</p>
+                    <p className="quiet">{localize(item.because)}</p>
                     {item.readAt === null && (
                       <button type="button" className="link" onClick={() => read(item.id)}>
                         {t('console.inbox.read')}
@@ -48,8 +48,8 @@ export function Inbox() {
             </ul>
           )
         }}
-      </Answer>
-      {asked.hasNextPage && <Button onClick={() => void asked.fetchNextPage()}>{t('console.more')}</Button>}
+      </QueryBoundary>
+      {request.hasNextPage && <Button onClick={() => void request.fetchNextPage()}>{t('console.more')}</Button>}
     </>
   )
 }
@@ -68,7 +68,7 @@ function Digest() {
         {t('console.inbox.digest')}
       </label>
       <p className="quiet">{t('console.inbox.quietHours')}</p>
-      <Refusal problem={putting.problem} />
+      <FormError problem={putting.problem} />
     </section>
   )
 }

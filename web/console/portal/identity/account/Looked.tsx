@@ -1,19 +1,19 @@
 import type { z } from 'zod'
 import { type AuditEntry, listWhoLooked } from '#contract/portal/identity'
 import { showMoment } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { type Column, Rows } from '../../../ui/list/Rows.tsx'
 
 /** 谁看过我的资料: everybody who read what is on record about me, in which post and what for. */
 export function Looked() {
   const t = useT()
   const columns = useLookedColumns()
-  const asked = useOperation(listWhoLooked, {})
+  const request = useOperation(listWhoLooked, {})
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {({ items }) =>
         items.length === 0 ? (
           <Empty text={t('console.looked.empty')} />
@@ -21,19 +21,19 @@ export function Looked() {
           <Rows label={t('console.page.looked')} rows={items} idOf={(row) => row.id} columns={columns} />
         )
       }
-    </Answer>
+    </QueryBoundary>
   )
 }
 
 function useLookedColumns(): Column<z.output<typeof AuditEntry>>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   return [
     { key: 'at', title: t('console.looked.at'), cell: (row) => showMoment(row.at, language) },
     { key: 'who', title: t('console.looked.who'), cell: (row) => <b>{row.actorName}</b> },
     { key: 'post', title: t('console.looked.post'), cell: (row) => row.post },
-    { key: 'what', title: t('console.looked.what'), cell: (row) => say(row.operationName) },
+    { key: 'what', title: t('console.looked.what'), cell: (row) => localize(row.operationName) },
     { key: 'times', title: t('console.looked.times'), number: true, cell: (row) => row.times },
     { key: 'purpose', title: t('console.looked.purpose'), cell: (row) => row.purpose ?? '—' },
   ]

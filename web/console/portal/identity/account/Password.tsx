@@ -3,14 +3,14 @@ import { removePassword, setPassword } from '#contract/portal/identity'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
 import { Form } from '../../../ui/field/Form.tsx'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { useUndo } from '../../../ui/undo.tsx'
 
 export function Password() {
   const t = useT()
-  const say = useUndo()
+  const toast = useUndo()
   const { me } = useSession()
   const draft = useDraft('password', { password: '' }, ['password'])
   const setting = useAction(setPassword)
@@ -18,7 +18,7 @@ export function Password() {
 
   async function remove() {
     await removing.run({})
-    say(t('shared.password.removed'))
+    toast(t('shared.password.removed'))
   }
 
   return (
@@ -29,13 +29,13 @@ export function Password() {
         ready={draft.value.password.length >= 10}
         action={setting}
         onSend={(body) => setting.run({ body })}
-        onDone={() => say(t('shared.password.saved'))}
+        onDone={() => toast(t('shared.password.saved'))}
         act={t('shared.password.save')}
       />
       {me.hasPassword && me.zone !== 'intranet' && (
         <>
           <p>{t('shared.password.has')}</p>
-          <Refusal problem={removing.problem} />
+          <FormError problem={removing.problem} />
           <Button loading={removing.busy} onClick={() => void remove().catch(() => {})}>
             {t('shared.password.remove')}
           </Button>

@@ -6,10 +6,10 @@ import { auditKindNames, type AuditRecord, exportEntries, listEntries } from '#c
 import { type Role, roleNames, roles } from '#contract/roles'
 import { callForFile } from '../../../../shared/client.ts'
 import { showMoment } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
-import { usePages } from '../../../../shared/query.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { usePagedOperation } from '../../../../shared/query.ts'
 import { useFile } from '../../../../shared/download.ts'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
 import { useAddress } from '../../../ui/address.ts'
 import type { Column } from '../../../ui/list/Rows.tsx'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
@@ -20,7 +20,7 @@ type Entry = z.output<typeof AuditRecord>
 
 export function Entries() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const columns = useEntryColumns()
   const address = useAddress()
   const filters = useFilters({
@@ -37,7 +37,7 @@ export function Entries() {
       label: t('console.audit.role'),
       none: t('console.audit.anyRole'),
       options: roleNames,
-      nameOf: (each: Role) => say(roles[each]),
+      nameOf: (each: Role) => localize(roles[each]),
     },
     from: { type: 'day', label: t('console.from') },
     until: { type: 'day', label: t('console.until') },
@@ -47,13 +47,13 @@ export function Entries() {
     subject: { type: 'given', label: t('console.audit.anySubject'), words: t('console.audit.aboutOne'), clears: ['county'] },
   })
   const query = { ...filters.chosen, county: address.get('county') }
-  const asked = usePages(listEntries, { query: { ...query, limit: 100 } })
+  const request = usePagedOperation(listEntries, { query: { ...query, limit: 100 } })
   const { take, taking, problem } = useFile(() => callForFile(exportEntries, { query }))
   return (
     <ListPage
       label={t('console.page.entries')}
       filters={filters}
-      asked={asked}
+      asked={request}
       empty={t(filters.narrowed ? 'console.audit.noneFound' : 'console.audit.empty')}
       columns={columns}
       idOf={(row) => `${row.transaction}~${row.id}`}
@@ -70,23 +70,23 @@ export function Entries() {
         },
       }}
     >
-      <Refusal problem={problem} />
+      <FormError problem={problem} />
     </ListPage>
   )
 }
 
 function useEntryColumns(): Column<Entry>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   return [
     { key: 'at', title: t('console.looked.at'), cell: (row) => showMoment(row.at, language) },
     { key: 'who', title: t('console.looked.who'), cell: (row) => <b>{row.actorName}</b> },
-    { key: 'what', title: t('console.looked.what'), cell: (row) => say(row.what) },
+    { key: 'what', title: t('console.looked.what'), cell: (row) => localize(row.what) },
     {
       key: 'post',
       title: t('console.looked.post'),
-      cell: (row) => (row.roleName === null ? '—' : `${say(row.roleName)} · ${row.organisationName}`),
+      cell: (row) => (row.roleName === null ? '—' : `${localize(row.roleName)} · ${row.organisationName}`),
     },
     { key: 'purpose', title: t('console.looked.purpose'), cell: (row) => row.purpose ?? '—', spare: true },
     { key: 'rows', title: t('console.audit.rows'), cell: (row) => row.rows, number: true, spare: true },

@@ -1,9 +1,9 @@
 import { Button } from 'antd'
 import { getEntry } from '#contract/portal/audit'
 import { showDay, showExactly } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import type { Address } from '../../../ui/address.ts'
 import { Facts } from '../../../ui/list/Facts.tsx'
 
@@ -17,21 +17,21 @@ interface EntryPaneProps {
 /** One entry in full: what was done, by whom, in which post and since when, to what. */
 export function EntryPane({ transaction, entryId, onNarrow }: EntryPaneProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
-  const asked = useOperation(getEntry, { params: { transaction, entryId } })
+  const request = useOperation(getEntry, { params: { transaction, entryId } })
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(entry) => (
         <>
           <p className="member-name">
-            <b>{say(entry.what)}</b>
+            <b>{localize(entry.what)}</b>
           </p>
           <Facts
             facts={[
               [t('console.looked.at'), showExactly(entry.at)],
               [t('console.looked.who'), entry.actorName],
-              [t('console.looked.post'), entry.roleName === null ? '' : say(entry.roleName)],
+              [t('console.looked.post'), entry.roleName === null ? '' : localize(entry.roleName)],
               [t('console.audit.organisation'), entry.organisationName],
               entry.post !== null && [
                 t('console.audit.held'),
@@ -75,6 +75,6 @@ export function EntryPane({ transaction, entryId, onNarrow }: EntryPaneProps) {
           </div>
         </>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }

@@ -8,10 +8,10 @@ import { showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
-import { Refusal } from '../../../ui/field/Field.tsx'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { Facts } from '../../../ui/list/Facts.tsx'
-import { Mark, type Tone } from '../../../ui/list/StatusBadge.tsx'
+import { StatusBadge, type Tone } from '../../../ui/list/StatusBadge.tsx'
 import { pathOf } from '../../../ui/areas.ts'
 
 type Witness = z.output<typeof AuditWitness>
@@ -24,12 +24,12 @@ const lookMilliseconds = 30_000
 const tones: Record<Witness['state'], Tone> = { HERE: 'ok', AWAY: 'bad', NONE: 'bad' }
 
 export function WitnessPart() {
-  const asked = useOperation(getWitness, {}, { refetchInterval: lookMilliseconds })
+  const request = useOperation(getWitness, {}, { refetchInterval: lookMilliseconds })
   // Asked again soon while it is being verified.
-  useOperation(getWitness, {}, { refetchInterval: followMilliseconds, enabled: (asked.data?.verifying ?? null) !== null })
+  useOperation(getWitness, {}, { refetchInterval: followMilliseconds, enabled: (request.data?.verifying ?? null) !== null })
   return (
     <div className="page">
-      <Answer asked={asked}>{(witness) => <State witness={witness} />}</Answer>
+      <QueryBoundary asked={request}>{(witness) => <State witness={witness} />}</QueryBoundary>
     </div>
   )
 }
@@ -43,9 +43,9 @@ function State({ witness }: { witness: Witness }) {
       <section>
         <h2>{t('console.page.witness')}</h2>
         <p>
-          <Mark tone={tones[state]}>
+          <StatusBadge tone={tones[state]}>
             <span>{t(`console.audit.state.${state}`)}</span>
-          </Mark>
+          </StatusBadge>
         </p>
         {why !== null && <p className="quiet">{why}</p>}
         <p className="quiet">{t('console.audit.witnessNote')}</p>
@@ -65,7 +65,7 @@ function State({ witness }: { witness: Witness }) {
             </span>
           )}
         </div>
-        <Refusal problem={problem} />
+        <FormError problem={problem} />
       </section>
       <section aria-label={t('console.audit.reports')}>
         <h2>{t('console.audit.reports')}</h2>
@@ -87,7 +87,7 @@ function Found({ report }: { report: Report }) {
   return (
     <article className="witness-report">
       <p>
-        <Mark tone={findings.length === 0 ? 'ok' : 'bad'}>
+        <StatusBadge tone={findings.length === 0 ? 'ok' : 'bad'}>
           <span>
             {t(findings.length === 0 ? 'console.audit.sound' : 'console.audit.unsound', {
               at: showMoment(at, language),
@@ -95,7 +95,7 @@ function Found({ report }: { report: Report }) {
               count: findings.length,
             })}
           </span>
-        </Mark>
+        </StatusBadge>
       </p>
       {explained > 0 && <p className="quiet">{t('console.audit.explained', { count: explained })}</p>}
       {findings.map((finding) => (

@@ -4,14 +4,14 @@ import { useState } from 'react'
 import type { z } from 'zod'
 import { listPostProposals, postBatchStates, type PostProposal, postProposalStates } from '#contract/portal/postBatches'
 import { showMoment } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
-import { useOperation, usePages } from '../../../../shared/query.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { useAddress } from '../../../ui/address.ts'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
 import { Listing } from '../../../ui/list/Listing.tsx'
 import { Tools } from '../../../ui/list/ListPage.tsx'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../../ui/list/Rows.tsx'
 import { Decision } from './Decision.tsx'
 import { stateTones } from './translations.ts'
@@ -20,9 +20,9 @@ type Proposal = z.output<typeof PostProposal>
 
 function useProposalColumns(): Column<Proposal>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const noteOf = ({ problem, isOwn, isVerified, state }: Proposal) => {
-    if (problem !== null) return say(problem)
+    if (problem !== null) return localize(problem)
     if (state !== 'PENDING') return ''
     return isOwn ? t('postBatches.own') : isVerified ? '' : t('postBatches.unverified')
   }
@@ -30,11 +30,11 @@ function useProposalColumns(): Column<Proposal>[] {
     { key: 'name', title: t('postBatches.name'), cell: (row) => <b>{row.name}</b> },
     { key: 'phone', title: t('postBatches.phone'), cell: (row) => row.phoneMasked },
     { key: 'organisation', title: t('postBatches.organisation'), cell: (row) => row.organisationName },
-    { key: 'role', title: t('postBatches.role'), cell: (row) => say(row.roleName) },
+    { key: 'role', title: t('postBatches.role'), cell: (row) => localize(row.roleName) },
     {
       key: 'state',
       title: t('postBatches.state'),
-      cell: (row) => <Mark tone={stateTones[row.state]}>{t(postProposalStates.words[row.state])}</Mark>,
+      cell: (row) => <StatusBadge tone={stateTones[row.state]}>{t(postProposalStates.words[row.state])}</StatusBadge>,
     },
     { key: 'note', title: t('postBatches.note'), cell: noteOf },
   ]
@@ -68,14 +68,14 @@ export function BatchDetail({ batchId }: { batchId: string }) {
   })
   // Read apart from the rows, so that searching does not blank the page.
   const summary = useOperation(listPostProposals, { query: { batchId, limit: 1 } })
-  const proposals = usePages(listPostProposals, { query: { ...filters.chosen, batchId, limit: 200 } })
+  const proposals = usePagedOperation(listPostProposals, { query: { ...filters.chosen, batchId, limit: 200 } })
   const exclusion = useExclusionColumn(excludedIds, setExcludedIds)
   return (
     <div className="stack">
       <div className="toolbar">
         <Button onClick={() => address.set({ batch: undefined, q: undefined, state: undefined })}>{t('postBatches.back')}</Button>
       </div>
-      <Answer asked={summary}>
+      <QueryBoundary asked={summary}>
         {({ batch, approverNames }) => (
           <>
             <Descriptions
@@ -87,7 +87,7 @@ export function BatchDetail({ batchId }: { batchId: string }) {
                 { label: t('postBatches.createdAt'), children: showMoment(batch.createdAt, language) },
                 {
                   label: t('postBatches.state'),
-                  children: <Mark tone={stateTones[batch.state]}>{t(postBatchStates.words[batch.state])}</Mark>,
+                  children: <StatusBadge tone={stateTones[batch.state]}>{t(postBatchStates.words[batch.state])}</StatusBadge>,
                 },
                 { label: t('postBatches.approver'), children: batch.deciderName || approverNames.join(' / ') || '—' },
                 {
@@ -111,7 +111,7 @@ export function BatchDetail({ batchId }: { batchId: string }) {
             />
           </>
         )}
-      </Answer>
+      </QueryBoundary>
     </div>
   )
 }

@@ -6,7 +6,7 @@ import { decidePostBatch, type PostBatch } from '#contract/portal/postBatches'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { Ask } from '../../../ui/field/Ask.tsx'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
 
 export function Decision({ batch, excludedIds }: { batch: z.output<typeof PostBatch>; excludedIds: string[] }) {
   const t = useT()
@@ -53,7 +53,7 @@ export function Decision({ batch, excludedIds }: { batch: z.output<typeof PostBa
           </Form.Item>
         </Form>
       )}
-      <Refusal problem={deciding.problem} />
+      <FormError problem={deciding.problem} />
     </Ask>
   )
 }

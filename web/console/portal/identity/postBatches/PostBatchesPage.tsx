@@ -3,15 +3,15 @@ import type { z } from 'zod'
 import { listPostBatches, type PostBatch, postBatchStates } from '#contract/portal/postBatches'
 import { showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
-import { usePages } from '../../../../shared/query.ts'
+import { usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { useAddress } from '../../../ui/address.ts'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
-import { Beside } from '../../../ui/list/SplitView.tsx'
+import { SplitView } from '../../../ui/list/SplitView.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
 import { Listing } from '../../../ui/list/Listing.tsx'
 import { Tools } from '../../../ui/list/ListPage.tsx'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../../ui/list/Rows.tsx'
 import { BatchDetail } from './BatchDetail.tsx'
 import { stateTones } from './translations.ts'
@@ -19,7 +19,7 @@ import { stateTones } from './translations.ts'
 export function PostBatchesPage() {
   const batchId = useAddress().get('batch')
   const list = batchId === undefined ? <BatchList /> : <BatchDetail key={batchId} batchId={batchId} />
-  return <Beside list={list} record={null} onClose={() => {}} />
+  return <SplitView list={list} record={null} onClose={() => {}} />
 }
 
 function useBatchColumns(open: (batchId: string) => void): Column<z.output<typeof PostBatch>>[] {
@@ -39,7 +39,7 @@ function useBatchColumns(open: (batchId: string) => void): Column<z.output<typeo
     {
       key: 'state',
       title: t('postBatches.state'),
-      cell: (batch) => <Mark tone={stateTones[batch.state]}>{t(postBatchStates.words[batch.state])}</Mark>,
+      cell: (batch) => <StatusBadge tone={stateTones[batch.state]}>{t(postBatchStates.words[batch.state])}</StatusBadge>,
     },
     {
       key: 'action',
@@ -61,7 +61,7 @@ function BatchList() {
     q: { type: 'text', label: t('postBatches.searchBatches') },
     state: { type: 'one of', label: t('postBatches.state'), none: t('postBatches.anyState'), options: postBatchStates },
   })
-  const batches = usePages(listPostBatches, { query: { ...filters.chosen, limit: 50 } })
+  const batches = usePagedOperation(listPostBatches, { query: { ...filters.chosen, limit: 50 } })
   const open = (batch: string) => address.set({ batch, q: undefined, state: undefined })
   const columns = useBatchColumns(open)
   return (

@@ -1,11 +1,11 @@
 /** Loads the texts of 批量授岗 with its page. */
 import type { postBatchStates, postProposalStates } from '#contract/portal/postBatches'
-import { addWords } from '../../../../shared/i18n.ts'
+import { addTranslations } from '../../../../shared/i18n.ts'
 import en from '../../../../shared/portal/identity/i18n/postBatches.en.json'
 import zh from '../../../../shared/portal/identity/i18n/postBatches.zh.json'
 import type { Tone } from '../../../ui/list/StatusBadge.tsx'
 
-addWords({ postBatches: zh }, { postBatches: en })
+addTranslations({ postBatches: zh }, { postBatches: en })
 
 export const stateTones: Record<(typeof postBatchStates | typeof postProposalStates)[number], Tone> = {
   DRAFT: 'calm',

@@ -2,7 +2,7 @@
 import { listPosts } from '#contract/portal/posts'
 import { newId } from '../../../../shared/device.ts'
 import { useT } from '../../../../shared/i18n.ts'
-import { usePages } from '../../../../shared/query.ts'
+import { usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { useAddress } from '../../../ui/address.ts'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
@@ -18,19 +18,19 @@ export function AtPlace() {
   const address = useAddress()
   const columns = usePostColumns('person')
   const organisationId = address.get('at') ?? post?.organisationId ?? ''
-  const asked = usePages(listPosts, { params: { organisationId }, query: { limit: 100 } })
-  const rows = asked.data?.items ?? []
-  const place = { id: organisationId, name: asked.data?.pages[0]?.organisationName ?? '' }
+  const request = usePagedOperation(listPosts, { params: { organisationId }, query: { limit: 100 } })
+  const rows = request.data?.items ?? []
+  const place = { id: organisationId, name: request.data?.pages[0]?.organisationName ?? '' }
   return (
     <ListPage
       label={t('console.page.places')}
       note={<PlaceField value={place} onPlace={(at) => address.set({ at, post: undefined, new: undefined })} />}
-      asked={asked}
+      asked={request}
       empty={t('console.posts.empty', { name: place.name })}
       columns={columns}
       idOf={(row) => row.id}
       renderActs={() => <ImportButton kind="posts" organisationId={organisationId} />}
-      adds={{ words: t('console.posts.grant'), newId, disabled: asked.data === undefined }}
+      adds={{ words: t('console.posts.grant'), newId, disabled: request.data === undefined }}
       beside={{
         post(id, open) {
           const opened = rows.find((row) => row.id === id)

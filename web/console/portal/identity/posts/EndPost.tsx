@@ -1,9 +1,9 @@
 import type { z } from 'zod'
 import { endPost, type HeldPost } from '#contract/portal/posts'
-import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { Ask } from '../../../ui/field/Ask.tsx'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
 
 export type Held = z.output<typeof HeldPost>
@@ -17,10 +17,10 @@ interface EndPostProps {
 /** Asks once more, because it takes effect at once: whose post it is, and what the person can then no longer do. */
 export function EndPost({ post, onEnded, onLeave }: EndPostProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const tell = useUndo()
   const ending = useAction(endPost)
-  const names = { name: post.personName, role: say(post.roleName), place: post.organisationName }
+  const names = { name: post.personName, role: localize(post.roleName), place: post.organisationName }
 
   async function end() {
     await ending.run({ params: { organisationId: post.organisationId, postId: post.id } })
@@ -28,7 +28,7 @@ export function EndPost({ post, onEnded, onLeave }: EndPostProps) {
     onEnded()
   }
 
-  if (ending.problem?.code === 'AGREEMENT_NEEDED') return <Refusal problem={ending.problem} />
+  if (ending.problem?.code === 'AGREEMENT_NEEDED') return <FormError problem={ending.problem} />
   return (
     <Ask
       label={t('console.posts.end')}
@@ -44,7 +44,7 @@ export function EndPost({ post, onEnded, onLeave }: EndPostProps) {
       <p>{t('console.posts.noLonger', { can: t(`console.posts.can.${post.role}`) })}</p>
       {post.role === 'BRANCH_SECRETARY' && <p>{t('console.posts.lastOne', names)}</p>}
       <p>{t(post.takesTwo ? 'console.posts.afterAgreement' : 'console.posts.atOnce')}</p>
-      <Refusal problem={ending.problem} />
+      <FormError problem={ending.problem} />
     </Ask>
   )
 }

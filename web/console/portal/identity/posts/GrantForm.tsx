@@ -2,7 +2,7 @@
 import { Button } from 'antd'
 import { grantPost } from '#contract/portal/posts'
 import { innerRoles, type Role, roleNames, roles } from '#contract/roles'
-import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { useDraft } from '../../../ui/field/draft.ts'
@@ -33,7 +33,7 @@ interface GrantFormProps {
 
 export function GrantForm({ place, people, postId, onDone, onAnother }: GrantFormProps) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { me } = useSession()
   const tell = useUndo()
   const granting = useAction(grantPost)
@@ -62,7 +62,7 @@ export function GrantForm({ place, people, postId, onDone, onAnother }: GrantFor
           hint: role === '' ? undefined : t('console.posts.then', { can: t(`console.posts.can.${role}`) }),
           none: t('console.posts.choose'),
           options: roleNames.filter((each) => me.zone === 'intranet' || !innerRoles.includes(each)),
-          nameOf: (each: Role) => say(roles[each]),
+          nameOf: (each: Role) => localize(roles[each]),
         },
         from: { type: 'day', label: t('console.from') },
         until: { type: 'day', label: t('console.until'), hint: t('console.posts.untilHint') },
@@ -75,7 +75,7 @@ export function GrantForm({ place, people, postId, onDone, onAnother }: GrantFor
         await granting.run({ params: { organisationId: place.id, postId }, body: { ...holder, role, from, until } })
       }}
       onDone={() => {
-        if (role !== '') tell(t('console.posts.granted', { name, role: say(roles[role]), place: place.name }))
+        if (role !== '') tell(t('console.posts.granted', { name, role: localize(roles[role]), place: place.name }))
         onDone()
       }}
       act={t('console.posts.grant')}

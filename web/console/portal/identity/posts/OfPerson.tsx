@@ -5,9 +5,9 @@ import { findPostsOf } from '#contract/portal/posts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
-import { Field, Refusal } from '../../../ui/field/Field.tsx'
+import { Field, FormError } from '../../../ui/field/Field.tsx'
 import { useFirst } from '../../../ui/field/first.ts'
-import { Beside } from '../../../ui/list/SplitView.tsx'
+import { SplitView } from '../../../ui/list/SplitView.tsx'
 import { Rows } from '../../../ui/list/Rows.tsx'
 import { usePostColumns } from './columns.tsx'
 import type { Held } from './EndPost.tsx'
@@ -48,7 +48,7 @@ export function OfPerson() {
           {t('console.posts.find')}
         </Button>
       </form>
-      {finding.problem?.of('body.phone') === undefined && <Refusal problem={finding.problem} />}
+      {finding.problem?.of('body.phone') === undefined && <FormError problem={finding.problem} />}
       {found?.length === 0 && <Empty text={t('console.posts.noneOf')} />}
       {found !== undefined && found.length > 0 && (
         <Rows
@@ -70,5 +70,5 @@ export function OfPerson() {
           title: t('console.posts.one'),
           body: <PostPane post={opened} onEnded={() => setFound(found?.filter(({ id }) => id !== opened.id))} />,
         }
-  return <Beside list={list} record={record} onClose={() => setOpenId(undefined)} />
+  return <SplitView list={list} record={record} onClose={() => setOpenId(undefined)} />
 }

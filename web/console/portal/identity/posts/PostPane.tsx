@@ -1,20 +1,20 @@
 import { Button } from 'antd'
 import { useState } from 'react'
 import { showDay } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { Facts } from '../../../ui/list/Facts.tsx'
 import { EndPost, type Held } from './EndPost.tsx'
 
 /** One post: whose it is, what it lets the person do, and how it is ended. */
 export function PostPane({ post, onEnded }: { post: Held; onEnded: () => void }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const [ending, setEnding] = useState(false)
   return (
     <>
       <p className="member-name">
-        <b>{post.personName}</b> <span className="tag">{say(post.roleName)}</span>
+        <b>{post.personName}</b> <span className="tag">{localize(post.roleName)}</span>
       </p>
       <Facts
         facts={[

@@ -1,18 +1,22 @@
 import { showDay } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import type { Column } from '../../../ui/list/Rows.tsx'
 import type { Held } from './EndPost.tsx'
 
 /** @param first what tells the posts apart: at a place the person, of a person the place */
 export function usePostColumns(first: 'person' | 'place'): Column<Held>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const person: Column<Held> = { key: 'name', title: t('console.posts.name'), cell: (row) => <b>{row.personName}</b> }
   const place: Column<Held> = { key: 'place', title: t('console.posts.place'), cell: (row) => row.organisationName }
   return [
     ...(first === 'person' ? [person] : []),
-    { key: 'role', title: t('console.posts.role'), cell: (row) => (first === 'person' ? say(row.roleName) : <b>{say(row.roleName)}</b>) },
+    {
+      key: 'role',
+      title: t('console.posts.role'),
+      cell: (row) => (first === 'person' ? localize(row.roleName) : <b>{localize(row.roleName)}</b>),
+    },
     ...(first === 'place' ? [place, person] : []),
     { key: 'phone', title: t('console.posts.phone'), cell: (row) => row.phoneMasked, spare: true },
     { key: 'from', title: t('console.from'), cell: (row) => showDay(row.from, language) },

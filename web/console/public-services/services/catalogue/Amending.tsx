@@ -6,7 +6,7 @@ import { addDays } from '#rules'
 import { call, Problem } from '../../../../shared/client.ts'
 import { newId } from '../../../../shared/device.ts'
 import { useT } from '../../../../shared/i18n.ts'
-import { useWork } from '../../../../shared/query.ts'
+import { useAsyncAction } from '../../../../shared/query.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { useToday } from '../../../ui/field/today.ts'
@@ -25,7 +25,7 @@ export function Amending({ agencyId, items, act, onLeave, children }: AmendingPr
   const [parts] = useState(() => itemsInParts(items, mostItems, mostItemRows).map((rows) => ({ amendmentId: newId(), rows })))
   const draft = useDraft('amendment', { from: addDays(useToday(), 1), source: '' })
   /** Each part is agreed to by itself; sent again, none waits twice. */
-  const sending = useWork(async (laid: typeof draft.value) => {
+  const sending = useAsyncAction(async (laid: typeof draft.value) => {
     for (const [n, { amendmentId, rows }] of parts.entries()) {
       await call(putAmendment, { params: { agencyId, amendmentId }, body: { ...laid, rows } }).catch((error: unknown) => {
         if (!(error instanceof Problem) || error.code !== 'AGREEMENT_NEEDED') throw error

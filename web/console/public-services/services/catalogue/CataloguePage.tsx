@@ -4,12 +4,12 @@ import { getCatalogueBook } from '#contract/public-services/catalogue'
 import { getServedArea } from '#contract/directory/directory'
 import { listItems } from '#contract/public-services/services'
 import { callForFile } from '../../../../shared/client.ts'
-import { useSay, useT } from '../../../../shared/i18n.ts'
-import { useOperation, usePages } from '../../../../shared/query.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
+import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { useFile } from '../../../../shared/download.ts'
-import { Refusal } from '../../../ui/field/Field.tsx'
-import { useMay } from '../../../ui/permissions.ts'
+import { FormError } from '../../../ui/field/Field.tsx'
+import { usePermission } from '../../../ui/permissions.ts'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
 import { useItemColumns, useItemFilters } from './itemList.tsx'
 import { ItemRecord, LifeRecord } from './ItemRecord.tsx'
@@ -19,26 +19,26 @@ import './translations.ts'
 /** The agency of this post, if it keeps the catalogue and the post is its head. */
 function useKeeper(): string | undefined {
   const { post } = useSession()
-  const isHead = useMay()('change:agency')
+  const isHead = usePermission()('change:agency')
   const keeperId = useOperation(getServedArea, {}, { enabled: isHead }).data?.catalogueKeeperId
   return isHead && keeperId === post?.organisationId ? keeperId : undefined
 }
 
 export function CataloguePage() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const keeperId = useKeeper()
   const agencyId = useSession().post?.organisationId ?? ''
   const columns = useItemColumns()
   const filters = useItemFilters()
-  const asked = usePages(listItems, { query: { ...filters.chosen, view: 'all', limit: 100 } })
+  const request = usePagedOperation(listItems, { query: { ...filters.chosen, view: 'all', limit: 100 } })
   const book = useFile(() => callForFile(getCatalogueBook, { params: { agencyId }, query: filters.chosen }))
   return (
     <ListPage
       label={t('console.page.catalogue')}
       filters={filters}
-      totals={asked.data && t('catalogue.total', { n: asked.data.pages[0]?.total ?? 0 })}
-      asked={asked}
+      totals={request.data && t('catalogue.total', { n: request.data.pages[0]?.total ?? 0 })}
+      asked={request}
       empty={t('catalogue.notFound')}
       columns={columns}
       idOf={({ code }) => code}
@@ -52,9 +52,9 @@ export function CataloguePage() {
       )}
       beside={{
         item(code, open) {
-          const name = asked.data?.items.find((row) => row.code === code)?.name
+          const name = request.data?.items.find((row) => row.code === code)?.name
           return {
-            title: name === undefined ? t('console.page.catalogue') : say(name),
+            title: name === undefined ? t('console.page.catalogue') : localize(name),
             body: code.startsWith('life.') ? (
               <LifeRecord code={code} onOpen={(part) => open('item', part)} />
             ) : (
@@ -66,7 +66,7 @@ export function CataloguePage() {
           keeperId !== undefined && { title: t('console.registers.sheetIn'), wide: true, body: <ItemSheet agencyId={keeperId} /> },
       }}
     >
-      <Refusal problem={book.problem} />
+      <FormError problem={book.problem} />
     </ListPage>
   )
 }

@@ -6,37 +6,37 @@ import { getItemRecord } from '#contract/public-services/catalogue'
 import type { ReturnsOf } from '#contract/operation'
 import { getItem } from '#contract/public-services/services'
 import { itemStatuses } from '#procedures/services'
-import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { useToday } from '../../../ui/field/today.ts'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
-import { useMay } from '../../../ui/permissions.ts'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
+import { usePermission } from '../../../ui/permissions.ts'
 import { Facts } from '../../../ui/list/Facts.tsx'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { Amending } from './Amending.tsx'
 
 type Whole = ReturnsOf<typeof getItemRecord>
 
 /** @param keeperId the agency in which whoever looks may amend the catalogue */
 export function ItemRecord({ code, keeperId }: { code: string; keeperId: string | undefined }) {
-  const say = useSay()
-  const asked = useOperation(getItemRecord, { params: { code } })
+  const localize = useLocalize()
+  const request = useOperation(getItemRecord, { params: { code } })
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {(whole) => (
         <>
           {whole.begun && <Ways code={code} isOffered={whole.status === 'IN_USE'} />}
-          <Facts facts={whole.elements.map(({ head, says }) => [say(head), say(says)] as const)} />
+          <Facts facts={whole.elements.map(({ head, says }) => [localize(head), localize(says)] as const)} />
           {whole.lists
             .filter(({ entries }) => entries.length > 0)
             .map(({ head, entries }) => (
-              <section key={head.zh} aria-label={say(head)}>
-                <h3>{say(head)}</h3>
+              <section key={head.zh} aria-label={localize(head)}>
+                <h3>{localize(head)}</h3>
                 <ul className="points">
                   {entries.map(({ name, facts }) => (
                     <li key={name.zh}>
-                      {say(name)}
-                      <div className="quiet">{facts.map(say).join(' · ')}</div>
+                      {localize(name)}
+                      <div className="quiet">{facts.map(localize).join(' · ')}</div>
                     </li>
                   ))}
                 </ul>
@@ -46,28 +46,28 @@ export function ItemRecord({ code, keeperId }: { code: string; keeperId: string 
           {keeperId !== undefined && <Status agencyId={keeperId} rows={whole.rows} />}
         </>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }
 
 /** One thing in life has no elements of its own: it changes with its items. */
 export function LifeRecord({ code, onOpen }: { code: string; onOpen: (code: string) => void }) {
   const t = useT()
-  const say = useSay()
-  const asked = useOperation(getItem, { params: { code }, query: {} })
+  const localize = useLocalize()
+  const request = useOperation(getItem, { params: { code }, query: {} })
   return (
-    <Answer asked={asked}>
+    <QueryBoundary asked={request}>
       {({ about, parts, status }) => (
         <>
           <Ways code={code} isOffered={status === 'IN_USE'} />
-          <p>{say(about)}</p>
+          <p>{localize(about)}</p>
           <section aria-label={t('catalogue.parts')}>
             <h3>{t('catalogue.parts')}</h3>
             <ul className="plain">
               {parts.map((part) => (
                 <li key={part.code}>
                   <Button type="link" onClick={() => onOpen(part.code)}>
-                    {say(part.name)}
+                    {localize(part.name)}
                   </Button>
                 </li>
               ))}
@@ -75,13 +75,13 @@ export function LifeRecord({ code, onOpen }: { code: string; onOpen: (code: stri
           </section>
         </>
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }
 
 function Ways({ code, isOffered }: { code: string; isOffered: boolean }) {
   const t = useT()
-  const handlesCases = useMay()('handle:case')
+  const handlesCases = usePermission()('handle:case')
   return (
     <p className="buttons">
       {isOffered && handlesCases && <Link href={`/cases?new=${code}`}>{t('catalogue.apply')}</Link>}
@@ -95,7 +95,7 @@ function Ways({ code, isOffered }: { code: string; isOffered: boolean }) {
 function Versions({ version: shown, versions }: Whole) {
   const today = useToday()
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   return (
     <section aria-label={t('catalogue.versions')}>
       <h3>{t('catalogue.versions')}</h3>
@@ -106,11 +106,13 @@ function Versions({ version: shown, versions }: Whole) {
             <li key={version}>
               <p className="apart">
                 <b>{t('catalogue.version', { version, day: from })}</b>
-                <Mark tone={stands === 'holds' ? 'ok' : stands === 'ahead' ? 'wait' : 'calm'}>{t(`catalogue.stands.${stands}`)}</Mark>
+                <StatusBadge tone={stands === 'holds' ? 'ok' : stands === 'ahead' ? 'wait' : 'calm'}>
+                  {t(`catalogue.stands.${stands}`)}
+                </StatusBadge>
               </p>
               <ul className="points">
                 {difference.map((one) => (
-                  <li key={one.zh}>{say(one)}</li>
+                  <li key={one.zh}>{localize(one)}</li>
                 ))}
               </ul>
               <p className="quiet">{source === null ? t('catalogue.shipped') : t('catalogue.laidDown', { source })}</p>

@@ -4,11 +4,11 @@ import { mostItemRows, mostItems, readAmendmentFile, tryAmendment } from '#contr
 import type { ReturnsOf } from '#contract/operation'
 import { byItem, faultInWords, type ItemRow, itemsInParts } from '#procedures/services'
 import { call, Problem } from '../../../../shared/client.ts'
-import { useSay, useT } from '../../../../shared/i18n.ts'
-import { useWork } from '../../../../shared/query.ts'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
+import { useAsyncAction } from '../../../../shared/query.ts'
+import { FormError } from '../../../ui/field/Field.tsx'
 import { SheetChoice } from '../../../ui/field/SheetChoice.tsx'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { Amending } from './Amending.tsx'
 
 type Verdict = ReturnsOf<typeof tryAmendment>['verdicts'][number]
@@ -21,7 +21,7 @@ export function ItemSheet({ agencyId }: { agencyId: string }) {
   const [far, setFar] = useState<{ done: number; of: number }>()
   const [read, setRead] = useState<{ judged: Verdict[]; items: ItemRow[][] }>()
 
-  const trying = useWork(async (file: File) => {
+  const trying = useAsyncAction(async (file: File) => {
     const unread = (words: string) => new Problem('INVALID', 400, words)
     const { rows, lacks } = await call(readAmendmentFile, { params: { agencyId }, body: file })
     if (lacks.length > 0) throw unread(t('catalogue.lacks', { lacks: lacks.join('、') }))
@@ -46,7 +46,7 @@ export function ItemSheet({ agencyId }: { agencyId: string }) {
     <div className="stack">
       <p>{t('catalogue.sheetHow')}</p>
       <SheetChoice isNext={!read} disabled={trying.busy} onFile={open} />
-      <Refusal problem={trying.problem} />
+      <FormError problem={trying.problem} />
       <p role="status">
         {trying.busy && !read && (far ? t('catalogue.trying', far) : t('shared.loading'))}
         {verdicts
@@ -70,18 +70,18 @@ export function ItemSheet({ agencyId }: { agencyId: string }) {
 
 function Said({ line, code, name, verdict, difference, faults }: Verdict) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   return (
     <li>
       <p className="apart">
         <span>
           <b>{name || code}</b> <span className="quiet">{t('catalogue.line', { line })}</span>
         </span>
-        <Mark tone={tones[verdict]}>{t(`catalogue.says.${verdict}`)}</Mark>
+        <StatusBadge tone={tones[verdict]}>{t(`catalogue.says.${verdict}`)}</StatusBadge>
       </p>
       <ul className="points">
         {[...faults.map(faultInWords), ...difference].map((one) => (
-          <li key={one.zh}>{say(one)}</li>
+          <li key={one.zh}>{localize(one)}</li>
         ))}
       </ul>
     </li>

@@ -3,12 +3,12 @@ import { Alert, Button } from 'antd'
 import { getItemRecord } from '#contract/public-services/catalogue'
 import { confirmCatalogue, getServiceReadiness } from '#contract/directory/directory'
 import { listItems } from '#contract/public-services/services'
-import { useSay, useT } from '../../../../shared/i18n.ts'
-import { useAction, useOperation, usePages } from '../../../../shared/query.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
+import { useAction, useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { newIdFor } from '../../../ui/field/draft.ts'
-import { Refusal } from '../../../ui/field/Field.tsx'
-import { Answer } from '../../../ui/QueryBoundary.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
 import { useItemColumns, useItemFilters } from './itemList.tsx'
@@ -19,12 +19,12 @@ import './translations.ts'
 
 export function ItemsPage() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const organisationId = useSession().post?.organisationId ?? ''
   const params = { organisationId }
   const columns = useItemColumns()
   const filters = useItemFilters()
-  const items = usePages(listItems, { query: { ...filters.chosen, view: 'all', limit: 100 } })
+  const items = usePagedOperation(listItems, { query: { ...filters.chosen, view: 'all', limit: 100 } })
   const readiness = useOperation(getServiceReadiness, { params }).data
   const confirming = useAction(confirmCatalogue)
   const confirm = (
@@ -49,7 +49,7 @@ export function ItemsPage() {
       beside={{
         item(code, open) {
           const row = items.data?.items.find((each) => each.code === code)
-          const title = row === undefined ? t('console.page.items') : say(row.name)
+          const title = row === undefined ? t('console.page.items') : localize(row.name)
           if (code.startsWith('life.')) return { title, body: <LifeRecord code={code} onOpen={(part) => open('item', part)} /> }
           const body = (
             <>
@@ -77,7 +77,7 @@ export function ItemsPage() {
         }),
       }}
     >
-      <Refusal problem={confirming.problem} />
+      <FormError problem={confirming.problem} />
     </ListPage>
   )
 }
@@ -86,7 +86,7 @@ export function ItemsPage() {
 function StoredItem({ organisationId, code, onClose }: { organisationId: string; code: string; onClose: () => void }) {
   const record = useOperation(getItemRecord, { params: { code } })
   return (
-    <Answer asked={record}>
+    <QueryBoundary asked={record}>
       {({ summary, versions }) => (
         <ItemForm
           organisationId={organisationId}
@@ -96,6 +96,6 @@ function StoredItem({ organisationId, code, onClose }: { organisationId: string;
           onLeave={onClose}
         />
       )}
-    </Answer>
+    </QueryBoundary>
   )
 }

@@ -3,9 +3,9 @@ import type { ReturnsOf } from '#contract/operation'
 import type { listItems } from '#contract/public-services/services'
 import type { Vocabulary } from '#contract/vocabulary'
 import { categories, itemLevels, itemStatuses, itemTypes } from '#procedures/services'
-import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useFilters } from '../../../ui/list/filters.tsx'
-import { Mark } from '../../../ui/list/StatusBadge.tsx'
+import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../../ui/list/Rows.tsx'
 
 type Row = ReturnsOf<typeof listItems>['items'][number]
@@ -22,7 +22,7 @@ export function useItemFilters() {
 
 export function useItemColumns(): Column<Row>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const called = ({ words }: Vocabulary, value: string | null) => t(words[value ?? ''] ?? { zh: '—', en: '—' })
   return [
     {
@@ -30,7 +30,7 @@ export function useItemColumns(): Column<Row>[] {
       title: t('catalogue.name'),
       cell: ({ name, example }) => (
         <>
-          <b>{say(name)}</b> {example && <span className="tag">{t('catalogue.example')}</span>}
+          <b>{localize(name)}</b> {example && <span className="tag">{t('catalogue.example')}</span>}
         </>
       ),
     },
@@ -48,9 +48,9 @@ export function useItemColumns(): Column<Row>[] {
       key: 'status',
       title: t('catalogue.status'),
       cell: ({ status }) => (
-        <Mark tone={status === 'IN_USE' ? 'ok' : status === 'CANCELLED' ? 'calm' : 'wait'}>
+        <StatusBadge tone={status === 'IN_USE' ? 'ok' : status === 'CANCELLED' ? 'calm' : 'wait'}>
           {status === 'AHEAD' ? t('catalogue.stands.ahead') : called(itemStatuses, status)}
-        </Mark>
+        </StatusBadge>
       ),
     },
   ]

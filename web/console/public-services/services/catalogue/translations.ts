@@ -1,7 +1,7 @@
 /** Words and styles of 事项目录 come with its page. */
-import { addWords } from '../../../../shared/i18n.ts'
+import { addTranslations } from '../../../../shared/i18n.ts'
 import en from '../../../../shared/public-services/services/i18n/catalogue.en.json'
 import zh from '../../../../shared/public-services/services/i18n/catalogue.zh.json'
 import './catalogue.css'
 
-addWords({ catalogue: zh }, { catalogue: en })
+addTranslations({ catalogue: zh }, { catalogue: en })

@@ -4,9 +4,9 @@ import { listPastSheets, undoPastSheet } from '#contract/public-services/pastCas
 import { call } from '../../../../shared/client.ts'
 import { showDay } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
-import { useOperation, useWork } from '../../../../shared/query.ts'
+import { useOperation, useAsyncAction } from '../../../../shared/query.ts'
 import { Ask } from '../../../ui/field/Ask.tsx'
-import { Refusal } from '../../../ui/field/Field.tsx'
+import { FormError } from '../../../ui/field/Field.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
 
 /** The sheets that were brought in, to be taken back. */
@@ -16,7 +16,7 @@ export function Sheets({ organisationId }: { organisationId: string }) {
   const tell = useUndo()
   const sheets = useOperation(listPastSheets, { params: { organisationId } }).data?.items ?? []
   const [asked, ask] = useState<{ id: string; name: string; cases: number }>()
-  const undoing = useWork(async (sheet: NonNullable<typeof asked>) => {
+  const undoing = useAsyncAction(async (sheet: NonNullable<typeof asked>) => {
     for (let left = sheet.cases; left > 0;) {
       ask({ ...sheet, cases: left })
       left = (await call(undoPastSheet, { params: { organisationId, batchId: sheet.id } })).left
@@ -50,7 +50,7 @@ export function Sheets({ organisationId }: { organisationId: string }) {
           {t('past.undoMeans', { name: asked.name })}
         </Ask>
       )}
-      <Refusal problem={undoing.problem} />
+      <FormError problem={undoing.problem} />
     </section>
   )
 }

@@ -1,7 +1,7 @@
 /** Words and styles of 历史办件 come with its page. */
-import { addWords } from '../../../../shared/i18n.ts'
+import { addTranslations } from '../../../../shared/i18n.ts'
 import en from '../../../../shared/public-services/services/i18n/past.en.json'
 import zh from '../../../../shared/public-services/services/i18n/past.zh.json'
 import './past.css'
 
-addWords({ past: zh }, { past: en })
+addTranslations({ past: zh }, { past: en })

@@ -2,7 +2,7 @@
 import type { ReturnsOf } from '#contract/operation'
 import { errands, listRound } from '#contract/public-services/services'
 import { showDay } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import '../../../../shared/public-services/stations/translations.ts'
@@ -16,7 +16,7 @@ type Errand = ReturnsOf<typeof listRound>['items'][number]
 
 function useColumns(): Column<Errand>[] {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const today = useToday()
   return [
@@ -38,7 +38,7 @@ function useColumns(): Column<Errand>[] {
       cell: ({ errand, words, what }) => (
         <div className="errand errand-to-tick">
           <b>{t(errands.words[errand])}</b>
-          <span>{[errand === 'COLLECT' || errand === 'DELIVER' ? say(words) : '', say(what)].filter(Boolean).join(' · ')}</span>
+          <span>{[errand === 'COLLECT' || errand === 'DELIVER' ? localize(words) : '', localize(what)].filter(Boolean).join(' · ')}</span>
         </div>
       ),
     },
@@ -56,15 +56,15 @@ export function RoundPage() {
   const language = useLanguage()
   const today = useToday()
   const organisationId = useSession().post?.organisationId ?? ''
-  const asked = useOperation(listRound, { params: { organisationId } })
-  const items = asked.data?.items ?? []
+  const request = useOperation(listRound, { params: { organisationId } })
+  const items = request.data?.items ?? []
   const columns = useColumns()
   return (
     <ListPage
       label={t('console.page.round')}
       note={t('stations.round.note')}
-      totals={asked.data && t('stations.round.sum', { n: new Set(items.map(({ house }) => house)).size, things: items.length })}
-      asked={asked}
+      totals={request.data && t('stations.round.sum', { n: new Set(items.map(({ house }) => house)).size, things: items.length })}
+      asked={request}
       empty={t('stations.round.none')}
       columns={columns}
       idOf={({ id }) => id}

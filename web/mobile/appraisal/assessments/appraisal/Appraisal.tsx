@@ -7,17 +7,17 @@ import { boxOfAppraisal } from '#contract/party-life/ballots'
 import { FromRecords, VotesShown } from '../../../../shared/appraisal/assessments/appraisal/parts.tsx'
 import { showDay } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
-import { useAction, useOperation, useWork } from '../../../../shared/query.ts'
+import { useAction, useOperation, useAsyncAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Empty, Loading } from '../../../../shared/states.tsx'
-import { Asked } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { Choice } from '../../../ui/Choice.tsx'
 import { Facts } from '../../../ui/Facts.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { useSealedWord } from '../../../ui/sealedWord.ts'
 import { Sure } from '../../../ui/Sure.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import { castBallot, handIn } from '../../../party-life/reviews/ballot.ts'
 
 interface Address {
@@ -31,10 +31,10 @@ type Chosen = (typeof bands)[number] | 'ABSTAIN'
 export function Appraisal(params: Address) {
   const t = useT()
   const language = useLanguage()
-  const asked = useOperation(getMyAppraisal, { params })
+  const request = useOperation(getMyAppraisal, { params })
   return (
     <Page title={t('appraisal.title')} back="/">
-      <Asked asked={asked}>
+      <QueryBoundary asked={request}>
         {(mine) => (
           <>
             <section className="card">
@@ -57,7 +57,7 @@ export function Appraisal(params: Address) {
             )}
           </>
         )}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }
@@ -134,7 +134,7 @@ function Words({ params, sent, before, keep }: WordsProps) {
           />
         )}
       </Field>
-      <Wrong problem={problem} except={['body.words']} />
+      <ErrorMessage problem={problem} except={['body.words']} />
       {sent !== '' && words === sent ? (
         <p role="status">{t('appraisal.sent')}</p>
       ) : (
@@ -153,7 +153,7 @@ function Ballot({ params, heard }: { params: Address; heard: Mine['heard'] }) {
   const marked = useSealedWord<Record<string, Chosen>>(`marks ${params.organisationId} ${params.year}`)
   const [now, setNow] = useState<Record<string, Chosen>>()
   const [asking, setAsking] = useState(false)
-  const { run, busy, problem } = useWork(castBallot)
+  const { run, busy, problem } = useAsyncAction(castBallot)
   if (marked.value === undefined) return <Loading />
   const chosen = now ?? marked.value ?? {}
   const rows = heard.flatMap(({ memberId }) => {
@@ -219,7 +219,7 @@ function Ballot({ params, heard }: { params: Address; heard: Mine['heard'] }) {
 function Cast() {
   const t = useT()
   const { accountId } = useSession().me
-  const { run } = useWork(handIn)
+  const { run } = useAsyncAction(handIn)
   // oxlint-disable-next-line react/exhaustive-deps -- once, when it is opened
   useEffect(() => void run(accountId).catch(() => {}), [accountId])
   return <Empty text={t('appraisal.inBox')} />

@@ -3,14 +3,14 @@ import { listMyAssessing } from '#contract/appraisal/panels'
 import { Diary } from '../../../../shared/appraisal/assessments/panels/Diary.tsx'
 import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'
 import { useOperation } from '../../../../shared/query.ts'
-import { Asked } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { Page } from '../../../ui/Page.tsx'
 
 export function Assessing() {
   const t = useT()
   return (
     <Page title={t('mobile.assessing')} back="/">
-      <Asked asked={useOperation(listMyAssessing, {})}>{(mine) => <Diary {...mine} />}</Asked>
+      <QueryBoundary asked={useOperation(listMyAssessing, {})}>{(mine) => <Diary {...mine} />}</QueryBoundary>
     </Page>
   )
 }

@@ -2,10 +2,10 @@
 import { useLocation, useSearch } from 'wouter'
 import { listShown } from '#contract/core/publicCases'
 import { showDay } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
-import { usePages } from '../../../../shared/query.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { usePagedOperation } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
-import { Asked } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { Chips } from '../../../ui/Chips.tsx'
 import { Choice } from '../../../ui/Choice.tsx'
 import { Page } from '../../../ui/Page.tsx'
@@ -16,7 +16,7 @@ const named = (names: ReadonlyMap<string, string>) => [...names].map(([value, na
 
 export function News() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const [, navigate] = useLocation()
   const address = new URLSearchParams(useSearch())
@@ -24,13 +24,13 @@ export function News() {
   const county = /^\d{6}$/.exec(address.get('in') ?? '')?.[0]
   const asked = useNews(county)
   // The newest lie on the phone; older ones are fetched for whoever asks.
-  const older = usePages(listShown, { query: { limit: 50, county } }, { enabled: false })
+  const older = usePagedOperation(listShown, { query: { limit: 50, county } }, { enabled: false })
   const all = older.data?.items ?? asked.data?.items ?? []
   const hasMore = older.data === undefined ? typeof asked.data?.next === 'string' : older.hasNextPage
-  const kinds = new Map(all.map(({ procedure, words }) => [procedure, say(words)]))
+  const kinds = new Map(all.map(({ procedure, words }) => [procedure, localize(words)]))
   const [kind = ''] = [...kinds.keys()].filter((each) => kinds.size === 1 || each === address.get('kind'))
   const ofKind = all.filter(({ procedure }) => kind === '' || procedure === kind)
-  const columns = new Map(kind === '' ? [] : ofKind.map(({ column }) => [column.zh, say(column)]))
+  const columns = new Map(kind === '' ? [] : ofKind.map(({ column }) => [column.zh, localize(column)]))
   const chosen = address.getAll('column').filter((column) => columns.has(column))
   /** “Back” from an article finds the same choice; to choose is no step of its own. */
   const choose = (next: string, only: readonly string[]) => {
@@ -39,7 +39,7 @@ export function News() {
   }
   return (
     <Page title={t('mobile.news.title')} back="/">
-      <Asked asked={asked}>
+      <QueryBoundary asked={asked}>
         {() => (
           <>
             {kinds.size > 1 && (
@@ -67,7 +67,7 @@ export function News() {
                 .map(({ id, name, organisationName, on, words, column }) => ({
                   href: `/news/${id}`,
                   name,
-                  note: [say(kind === '' ? words : column), organisationName, showDay(on, language)].join(' · '),
+                  note: [localize(kind === '' ? words : column), organisationName, showDay(on, language)].join(' · '),
                 }))}
             />
             {hasMore && (
@@ -77,7 +77,7 @@ export function News() {
             )}
           </>
         )}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }

@@ -2,15 +2,15 @@
 import { Link } from 'wouter'
 import { getProcedure } from '#contract/core/procedures'
 import { getShown, getShownFile } from '#contract/core/publicCases'
-import type { Answers, Carried, Form } from '#procedures'
+import type { Answers, CompiledCondition, Form } from '#procedures'
 import { Attachments } from '../../../../shared/core/cases/Attachments.tsx'
 import { answersInWords, formOf } from '../../../../shared/core/cases/said.ts'
 import { Voices } from '../../../../shared/core/cases/Voices.tsx'
 import { callForFile } from '../../../../shared/client.ts'
 import { showDay } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
-import { Asked } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { Facts } from '../../../ui/Facts.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { Article } from '../../../party-life/study/Article.tsx'
@@ -21,10 +21,10 @@ const longText = 40
 
 export function NewsPage({ id }: { id: string }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
-  const asked = useOperation(getShown, { params: { caseId: id } })
-  const shown = asked.data
+  const request = useOperation(getShown, { params: { caseId: id } })
+  const shown = request.data
   const guide = useOperation(
     getProcedure,
     { params: { code: shown?.procedure ?? '' }, query: { version: shown?.version ?? 1 } },
@@ -35,21 +35,21 @@ export function NewsPage({ id }: { id: string }) {
   const texts = forms.flatMap(([form, answers]) => longIn(form, answers))
   return (
     <Page title={shown?.name ?? t('mobile.news.title')} back="/news">
-      <Asked asked={asked}>
+      <QueryBoundary asked={request}>
         {({ organisationName, on, until, words, state, leads, name, text: whole }) => (
           <>
             <p className="quiet">
               {[
                 organisationName,
                 showDay(on, language),
-                say(words),
-                say(state),
+                localize(words),
+                localize(state),
                 until === null ? '' : t('mobile.news.until', { day: showDay(until, language) }),
               ]
                 .filter(Boolean)
                 .join(' · ')}
             </p>
-            {whole !== undefined && <Article part={{ title: say(words), text: whole }} />}
+            {whole !== undefined && <Article part={{ title: localize(words), text: whole }} />}
             {texts.map(([title, text]) => (
               <Article key={title} part={{ title, text }} />
             ))}
@@ -62,7 +62,7 @@ export function NewsPage({ id }: { id: string }) {
             ))}
             <Facts
               rows={forms
-                .flatMap(([form, answers]) => answersInWords(form, answers, say))
+                .flatMap(([form, answers]) => answersInWords(form, answers, localize))
                 .filter(([, answer]) => answer !== name && !texts.some(([, text]) => text === answer))}
             />
             <Voices about={id} className="card" />
@@ -74,21 +74,21 @@ export function NewsPage({ id }: { id: string }) {
                       href={`/services/${procedure}/apply?${own ? '' : 'of=&'}about=${id}`}
                       className="button outline wide"
                     >
-                      {say(called)}
+                      {localize(called)}
                     </Link>,
                   ]
                 : [],
             )}
           </>
         )}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 
-  function longIn(form: Form<Carried>, answers: Answers): [title: string, text: string][] {
+  function longIn(form: Form<CompiledCondition>, answers: Answers): [title: string, text: string][] {
     return Object.entries(form).flatMap(([key, { type, short, words }]): [string, string][] => {
       const value = answers[key]
-      return type === 'text' && typeof value === 'string' && value.length > longText ? [[say(short ?? words), value]] : []
+      return type === 'text' && typeof value === 'string' && value.length > longText ? [[localize(short ?? words), value]] : []
     })
   }
 }

@@ -1,8 +1,8 @@
 /** Who looks after many organisations: which of them could use a hand, and the ways to everything else about them. */
 import { Suspense } from 'react'
 import { listToHelp } from '#contract/party-life/duties'
-import { useSay, useT } from '../../../../shared/i18n.ts'
-import { usePages } from '../../../../shared/query.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
+import { usePagedOperation } from '../../../../shared/query.ts'
 import { CallButton } from '../../../../shared/core/rooms/late.ts'
 import { lackInWords } from '../../../../shared/party-life/duties/ruleName.ts'
 import { useSession } from '../../../../shared/session.tsx'
@@ -30,22 +30,22 @@ export function Below() {
 /** Who below has waited longest for something that is due, with what one can do. @param most so many only, with the way to the others */
 export function Behind({ organisationId, most }: { organisationId: string; most?: number }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { post } = useSession()
-  const asked = usePages(listToHelp, { params: { organisationId }, query: { order: 'waiting', limit: most ?? 20 } })
-  const items = asked.data?.pages.flatMap((page) => page.items)
+  const request = usePagedOperation(listToHelp, { params: { organisationId }, query: { order: 'waiting', limit: most ?? 20 } })
+  const items = request.data?.pages.flatMap((page) => page.items)
   if (most !== undefined && (items === undefined || items.length === 0)) return null
   return (
     <section aria-labelledby="behind">
       <h2 id="behind">{t('mobile.home.behind')}</h2>
-      {items === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+      {items === undefined && (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
       {items?.length === 0 && <p className="nothing">{t('mobile.below.none')}</p>}
       {items?.map(({ organisationId: id, organisationName, trail, others, secretary, items: [first] }) => (
         <article className="card" key={id}>
           <h3>{others ? t('shared.lacking.others', { name: organisationName }) : organisationName}</h3>
           {trail !== '' && <p className="quiet">{trail}</p>}
           {first && <p>{lackInWords(first, today(), t)}</p>}
-          {first && <p className="quiet">{say(first.help)}</p>}
+          {first && <p className="quiet">{localize(first.help)}</p>}
           {first && secretary && may(post, 'reveal:member') && (
             <div className="apart">
               <span>{t('shared.lacking.secretary', { organisation: secretary.organisationName, name: secretary.name })}</span>

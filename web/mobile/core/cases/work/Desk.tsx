@@ -3,8 +3,8 @@ import { useState } from 'react'
 import { listCases, numberInParts } from '#contract/core/cases'
 import { listProcedures } from '#contract/core/procedures'
 import { showUntil } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
-import { useOperation, usePages } from '../../../../shared/query.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Failed, Loading } from '../../../../shared/states.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
@@ -15,16 +15,16 @@ import { OwnKinds } from '../../../public-services/services/OwnKinds.tsx'
 
 export function Desk() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   const { post } = useSession()
   const [typed, setTyped] = useState('')
   const [q, setQ] = useState<string>()
-  const asked = usePages(listCases, {
+  const request = usePagedOperation(listCases, {
     params: { organisationId: post?.organisationId ?? '' },
     query: { view: q === undefined ? 'waiting' : 'all', q, limit: 30 },
   })
-  const rows = asked.data?.pages.flatMap(({ items }) => items)
+  const rows = request.data?.pages.flatMap(({ items }) => items)
   const kinds = useOperation(listProcedures, {}).data?.items
   // What people have applied for is judged at a desk.
   const pageOf = (id: string, procedure: string) => {
@@ -61,7 +61,7 @@ export function Desk() {
         />
       </form>
       <h2>{t(q === undefined ? 'mobile.desk.waiting' : 'mobile.desk.found')}</h2>
-      {rows === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+      {rows === undefined && (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
       {rows?.length === 0 && <p className="nothing">{t(q === undefined ? 'mobile.desk.none' : 'mobile.desk.notFound')}</p>}
       {rows !== undefined && rows.length > 0 && (
         <ul className="rows card">
@@ -69,8 +69,10 @@ export function Desk() {
             <li key={id}>
               <PlaceLink href={pageOf(id, procedure)}>
                 <span>
-                  {name === '' ? (Object.values(said).find(isSubject) ?? say(words)) : `${name} · ${say(words)}`}
-                  <small>{(name === '' ? [say(words), say(stateWords)] : [say(stateWords), numberInParts(number)]).join(' · ')}</small>
+                  {name === '' ? (Object.values(said).find(isSubject) ?? localize(words)) : `${name} · ${localize(words)}`}
+                  <small>
+                    {(name === '' ? [localize(words), localize(stateWords)] : [localize(stateWords), numberInParts(number)]).join(' · ')}
+                  </small>
                   {due !== null && (
                     <small>
                       <b className={late ? 'late' : undefined}>{t('mobile.desk.until', { day: showUntil(due, time, language) })}</b>
@@ -83,8 +85,8 @@ export function Desk() {
           ))}
         </ul>
       )}
-      {asked.hasNextPage && (
-        <button type="button" className="text more" disabled={asked.isFetchingNextPage} onClick={() => void asked.fetchNextPage()}>
+      {request.hasNextPage && (
+        <button type="button" className="text more" disabled={request.isFetchingNextPage} onClick={() => void request.fetchNextPage()}>
           {t('mobile.desk.more')}
         </button>
       )}

@@ -2,21 +2,25 @@
 import { Suspense } from 'react'
 import { listEntries } from '#contract/directory/registers'
 import { useT } from '../../../../shared/i18n.ts'
-import { usePages } from '../../../../shared/query.ts'
+import { usePagedOperation } from '../../../../shared/query.ts'
 import { CallButton } from '../../../../shared/core/rooms/late.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Empty } from '../../../../shared/states.tsx'
-import { Asked } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { Page } from '../../../ui/Page.tsx'
 
 export function Roster() {
   const t = useT()
   const { post } = useSession()
   const organisationId = post?.organisationId ?? ''
-  const asked = usePages(listEntries, { params: { organisationId, register: 'shifts' }, query: { limit: 50 } }, { enabled: post !== null })
+  const request = usePagedOperation(
+    listEntries,
+    { params: { organisationId, register: 'shifts' }, query: { limit: 50 } },
+    { enabled: post !== null },
+  )
   return (
     <Page title={t('mobile.desk.roster')} back="/desk">
-      <Asked asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('mobile.desk.noRoster')} />
@@ -48,9 +52,9 @@ export function Roster() {
             </ul>
           )
         }
-      </Asked>
-      {asked.hasNextPage && (
-        <button type="button" className="text more" disabled={asked.isFetchingNextPage} onClick={() => void asked.fetchNextPage()}>
+      </QueryBoundary>
+      {request.hasNextPage && (
+        <button type="button" className="text more" disabled={request.isFetchingNextPage} onClick={() => void request.fetchNextPage()}>
           {t('mobile.desk.more')}
         </button>
       )}

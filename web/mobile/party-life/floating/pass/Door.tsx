@@ -19,7 +19,7 @@ import { WithGathering } from '../../meetings/meeting/WithGathering.tsx'
 import { useRefused } from '../../../portal/sync/useRefused.ts'
 import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import { type Check, dropCheck, keepCheck, whoIn } from './checks.ts'
 import { platformNow } from './copy.ts'
 import { Checks, decisionOf, useLocal } from './DoorChecks.tsx'
@@ -124,7 +124,7 @@ function Checking({ gathering }: { gathering: Gathering }) {
     <>
       {done !== undefined && <DoneLine check={done} />}
       {refused === undefined ? (
-        <Wrong problem={problem} />
+        <ErrorMessage problem={problem} />
       ) : (
         <section className="card late-edge" role="alert">
           <p>{refused.problem.message}</p>

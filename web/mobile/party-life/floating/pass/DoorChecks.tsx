@@ -3,7 +3,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { listDoorChecks, type putDoorCheck } from '#contract/party-life/passes'
 import { type Trust, verify } from '#pass'
 import { showTime } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useSync } from '../../../../shared/offline/useSync.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
@@ -35,8 +35,8 @@ export function useLocal(gatheringId: string, trust: Trust): readonly Check[] {
 
 /** What the platform knows of a pass that was not simply good: of a number nobody at the door could tell. */
 function Said({ check }: { check: ReturnsOf<typeof putDoorCheck> | undefined }) {
-  const say = useSay()
-  return check === undefined || check.outcome.startsWith('VALID') ? null : <small>{say(check.sentence)}</small>
+  const localize = useLocalize()
+  return check === undefined || check.outcome.startsWith('VALID') ? null : <small>{localize(check.sentence)}</small>
 }
 
 /** What was decided at this door: here, and on other phones. */

@@ -7,7 +7,7 @@ import { contentOf, type Outcome, verify } from '#pass'
 import { Problem } from '../../../../shared/client.ts'
 import { showDay } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
-import { useElder } from '../../../../shared/appearance.ts'
+import { useLargeText } from '../../../../shared/appearance.ts'
 import { useSync } from '../../../../shared/offline/useSync.ts'
 import { useTrust } from '../../../../shared/party-life/floating/trust.ts'
 import { useOperation } from '../../../../shared/query.ts'
@@ -18,8 +18,8 @@ import { addDays, today } from '../../../ui/days.ts'
 import { Facts } from '../../../ui/Facts.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { ReadAloud } from '../../../ui/ReadAloud.tsx'
-import { Sheet } from '../../../ui/Sheet.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { BottomSheet } from '../../../ui/Sheet.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import { nextNameOf } from '../words.ts'
 import { type Holder, platformNow, useBinding, useCopy } from './copy.ts'
 import { bytesOf, ShownCode } from './ShownCode.tsx'
@@ -81,7 +81,7 @@ function Without({ registration }: { registration: Registration | null }) {
 function Resting({ pass }: { pass: PassOf }) {
   const t = useT()
   const language = useLanguage()
-  const elder = useElder()
+  const elder = useLargeText()
   const title = t(passStates.words[pass.state])
   const next = t(`mobile.pass.then.${pass.state}`, { issuer: pass.issuerName })
   return (
@@ -142,7 +142,7 @@ function Unbound({ pass, canKeep }: { pass: PassOf; canKeep: boolean }) {
           {t(window.isSecureContext ? 'mobile.pass.cannotKeep' : 'shared.insecure')}
         </p>
       )}
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       <button type="button" className="button wide" disabled={busy || !canKeep} onClick={() => void run(pass.issuerName)}>
         {t('mobile.pass.bind')}
       </button>
@@ -191,7 +191,7 @@ function useTrouble(copy: CopyOf, pass: PassOf | undefined): Trouble | undefined
 function Bound({ holder, copy, pass }: BoundProps) {
   const t = useT()
   const language = useLanguage()
-  const elder = useElder()
+  const elder = useLargeText()
   const { reached } = useSync()
   const [open, setOpen] = useState<'twin' | 'phone'>()
   const { run, busy, problem } = useBind()
@@ -210,7 +210,7 @@ function Bound({ holder, copy, pass }: BoundProps) {
         <p className="pass-name">{name}</p>
         <p>{branch}</p>
       </section>
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       {trouble !== undefined && (
         <section className="card late-edge">
           {trouble === 'REPLACED' && <p className="lead">{t('mobile.pass.trouble.REPLACED')}</p>}
@@ -248,10 +248,10 @@ function Bound({ holder, copy, pass }: BoundProps) {
       <Private />
       {open === 'twin' && <TwinSheet twin={copy.twin} onClose={() => setOpen(undefined)} />}
       {open === 'phone' && (
-        <Sheet title={t('mobile.pass.phone.open')} onClose={() => setOpen(undefined)}>
+        <BottomSheet title={t('mobile.pass.phone.open')} onClose={() => setOpen(undefined)}>
           <p>{t('mobile.pass.phone.about')}</p>
           <p>{t('mobile.pass.phone.refused')}</p>
-          <Wrong problem={problem} />
+          <ErrorMessage problem={problem} />
           <button
             type="button"
             className="button outline wide"
@@ -260,7 +260,7 @@ function Bound({ holder, copy, pass }: BoundProps) {
           >
             {t('mobile.pass.phone.again')}
           </button>
-        </Sheet>
+        </BottomSheet>
       )}
     </>
   )

@@ -1,7 +1,7 @@
 /** The same pass as an SD-JWT VC, for software of others that reads that and not ours. */
 import { useState } from 'react'
 import { useT } from '../../../../shared/i18n.ts'
-import { Sheet } from '../../../ui/Sheet.tsx'
+import { BottomSheet } from '../../../ui/Sheet.tsx'
 
 export function TwinSheet({ twin, onClose }: { twin: string; onClose: () => void }) {
   const t = useT()
@@ -15,7 +15,7 @@ export function TwinSheet({ twin, onClose }: { twin: string; onClose: () => void
     }
   }
   return (
-    <Sheet title={t('mobile.pass.twin.title')} onClose={onClose}>
+    <BottomSheet title={t('mobile.pass.twin.title')} onClose={onClose}>
       <p>{t('mobile.pass.twin.about')}</p>
       <textarea className="pass-twin" readOnly rows={6} aria-label={t('mobile.pass.twin.text')} value={twin} />
       <button type="button" className="button wide" onClick={() => void copy()}>
@@ -24,6 +24,6 @@ export function TwinSheet({ twin, onClose }: { twin: string; onClose: () => void
       <p className="note" role="status">
         {said}
       </p>
-    </Sheet>
+    </BottomSheet>
   )
 }

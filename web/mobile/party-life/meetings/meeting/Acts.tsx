@@ -9,8 +9,8 @@ import { useStep } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { useSteps } from '../../../../shared/party-life/meetings/steps.ts'
-import { Sheet } from '../../../ui/Sheet.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { BottomSheet } from '../../../ui/Sheet.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import { type Attendance, attendingPost, type Gathering, may, pathOf } from './gathering.ts'
 import { Sign } from './Signing.tsx'
 import { Amend, Calling, Confirm } from './Steps.tsx'
@@ -85,7 +85,7 @@ export function Acts({ gathering, my }: ActsProps) {
   const close = () => setOpen(undefined)
   return (
     <>
-      <Wrong problem={steps.problem ?? answering.problem} />
+      <ErrorMessage problem={steps.problem ?? answering.problem} />
       <div className="acts">{acts.map((act) => act !== false && <ActButton key={act.words} act={act} busy={busy} onOpen={setOpen} />)}</div>
       {steps.later && <p className="quiet">{steps.later}</p>}
       {can('takeBack') && (
@@ -96,7 +96,7 @@ export function Acts({ gathering, my }: ActsProps) {
       {running && may(post, 'amend:gathering', organisationId) && <p className="quiet">{t('shared.confirmers.before')}</p>}
       {can('record') && !running && <p className="note">{can('confirm') ? t('shared.confirmers.ifChanged') : confirmers(gathering)}</p>}
       {open === 'more' && (
-        <Sheet title={t('mobile.act.moreTitle')} onClose={close}>
+        <BottomSheet title={t('mobile.act.moreTitle')} onClose={close}>
           <div className="sheet-acts">
             <Link href={`${path}/edit`} className="button outline wide">
               {t('mobile.act.edit')}
@@ -113,7 +113,7 @@ export function Acts({ gathering, my }: ActsProps) {
               {t('shared.calling.cancel.title')}
             </button>
           </div>
-        </Sheet>
+        </BottomSheet>
       )}
       {open === 'confirm' && <Confirm gathering={gathering} onClose={close} />}
       {open === 'amend' && <Amend gathering={gathering} onClose={close} />}

@@ -1,21 +1,21 @@
 /** The record check, before signing and before confirming: sentences to think about. It hinders nothing and is kept nowhere. */
 import { checkRecord } from '#contract/party-life/record'
-import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import type { Gathering } from './gathering.ts'
 
 export function Advice({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const say = useSay()
-  const asked = useOperation(checkRecord, { params: { organisationId: gathering.organisationId, gatheringId: gathering.id } })
-  if (asked.data === undefined) return null
-  if (asked.data.items.length === 0) return <p className="quiet">{t('mobile.check.nothing')}</p>
+  const localize = useLocalize()
+  const request = useOperation(checkRecord, { params: { organisationId: gathering.organisationId, gatheringId: gathering.id } })
+  if (request.data === undefined) return null
+  if (request.data.items.length === 0) return <p className="quiet">{t('mobile.check.nothing')}</p>
   return (
     <section aria-labelledby="check">
       <h3 id="check">{t('mobile.check.title')}</h3>
       <ul className="points">
-        {asked.data.items.map(({ sentence }) => (
-          <li key={sentence.zh}>{say(sentence)}</li>
+        {request.data.items.map(({ sentence }) => (
+          <li key={sentence.zh}>{localize(sentence)}</li>
         ))}
       </ul>
       <p className="quiet">{t('mobile.check.only')}</p>

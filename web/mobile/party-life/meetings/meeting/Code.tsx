@@ -5,7 +5,7 @@ import { showTime } from '../../../../shared/dates.ts'
 import { inHalves } from '../../../../shared/digits.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
-import { Asked } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { type Gathering, type GatheringPath, isPresent, pathOf } from './gathering.ts'
 import { WithGathering } from './WithGathering.tsx'
@@ -15,13 +15,13 @@ const freshMilliseconds = 15_000
 
 export function Code(path: GatheringPath) {
   const t = useT()
-  const asked = useOperation(getSignInCode, { params: path }, { refetchInterval: freshMilliseconds })
+  const request = useOperation(getSignInCode, { params: path }, { refetchInterval: freshMilliseconds })
   return (
     <WithGathering {...path} title={t('mobile.code.title')}>
       {(gathering) => (
         <Page title={t('mobile.code.title')} back={pathOf(gathering)}>
           {/* One that could not be renewed does not work any more. */}
-          <Asked asked={{ ...asked, data: asked.isError ? undefined : asked.data }}>
+          <QueryBoundary asked={{ ...request, data: request.isError ? undefined : request.data }}>
             {(code) => (
               <section className="card code">
                 <CodePicture text={code.url} label={t('mobile.code.picture')} />
@@ -31,7 +31,7 @@ export function Code(path: GatheringPath) {
                 </p>
               </section>
             )}
-          </Asked>
+          </QueryBoundary>
           <Came gathering={gathering} />
         </Page>
       )}

@@ -3,7 +3,7 @@ import { useContributions } from '../../../../shared/party-life/meetings/contrib
 import { showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { Voice } from '../../../../shared/party-life/meetings/Voice.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import type { Gathering } from './gathering.ts'
 
 /** Made on the way, received when there was a network again. */
@@ -17,7 +17,7 @@ export function Contributions({ gathering }: { gathering: Gathering }) {
   return (
     <section aria-labelledby="contributions">
       <h2 id="contributions">{t('shared.way.title')}</h2>
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       {contributions.map(({ id, name, text, voice, deviceAt, receivedAt, decided, choices }) => (
         <div key={id} className="card said">
           <p className="quiet">

@@ -6,16 +6,16 @@ import { listMembers } from '#contract/directory/members'
 import type { ReturnsOf } from '#contract/operation'
 import { showDay } from '../../../../shared/dates.ts'
 import { newId } from '../../../../shared/device.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { among, useAnswers } from '../../../../shared/questions.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Empty } from '../../../../shared/states.tsx'
-import { Asked } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { thisYear, today } from '../../../ui/days.ts'
 import { FormSheet } from '../../../ui/FormSheet.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import { type Refused, useRefused } from '../../../portal/sync/useRefused.ts'
 import { may } from './gathering.ts'
 
@@ -23,12 +23,12 @@ type Item = ReturnsOf<typeof listExemptions>['items'][number]
 
 export function Exemptions() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { post } = useSession()
   const organisationId = post?.organisationId ?? ''
   const writes = may(post, 'write:gathering')
-  const asked = useOperation(listExemptions, { params: { organisationId } }, { enabled: writes })
-  const items = asked.data?.items ?? []
+  const request = useOperation(listExemptions, { params: { organisationId } }, { enabled: writes })
+  const items = request.data?.items ?? []
   const refused = useRefused(putExemption, { organisationId })
   const visit = useRefused(putHomeVisit, { organisationId })
   // What came back refused is open again, until it is closed.
@@ -51,7 +51,7 @@ export function Exemptions() {
       }
     >
       {writes ? (
-        <Asked asked={asked}>
+        <QueryBoundary asked={request}>
           {({ items: all, means }) => (
             <>
               {all.length === 0 && <Empty text={t('mobile.exempt.empty')} />}
@@ -60,12 +60,12 @@ export function Exemptions() {
               ))}
               {means.map(({ ruleId, sentence }) => (
                 <p key={ruleId} className="note">
-                  {say(sentence)}
+                  {localize(sentence)}
                 </p>
               ))}
             </>
           )}
-        </Asked>
+        </QueryBoundary>
       ) : (
         <Empty text={t('mobile.plan.notYours')} />
       )}
@@ -104,7 +104,7 @@ function Person({ item, organisationId, onVisit }: { item: Item; organisationId:
           ))}
         </ul>
       )}
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       <div className="card-acts">
         <button type="button" className="button small" aria-haspopup="dialog" onClick={onVisit}>
           {t('mobile.exempt.visit')}

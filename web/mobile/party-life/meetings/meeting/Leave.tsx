@@ -10,7 +10,7 @@ import { useAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Fields } from '../../../ui/Fields.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import { useRefused } from '../../../portal/sync/useRefused.ts'
 import { type GatheringPath, pathOf } from './gathering.ts'
 import { WithGathering } from './WithGathering.tsx'
@@ -59,7 +59,7 @@ function LeaveForm({ gathering }: { gathering: Gathering }) {
             wrong={(name) => problem?.of(`body.${name}`)}
           />
         </section>
-        <Wrong problem={problem} except={['body.note']} />
+        <ErrorMessage problem={problem} except={['body.note']} />
         <button type="submit" className="button wide" disabled={asking.busy}>
           {t('mobile.leave.send')}
         </button>

@@ -6,8 +6,8 @@ import { isAhead, isSettled } from '#rules'
 import { Answers } from '../../../../shared/party-life/meetings/Answers.tsx'
 import { showMoment, showTime } from '../../../../shared/dates.ts'
 import { collectsAt } from '../../../../shared/membership/dues/collectsAt.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
-import { useElder } from '../../../../shared/appearance.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { useLargeText } from '../../../../shared/appearance.ts'
 import { Names } from '../../../../shared/party-life/meetings/rollParts.tsx'
 import { ByVideo } from '../../../../shared/core/rooms/late.ts'
 import { useSession } from '../../../../shared/session.tsx'
@@ -109,7 +109,7 @@ function Whole({ gathering }: { gathering: Gathering }) {
 function Notice({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const language = useLanguage()
-  const elder = useElder()
+  const elder = useLargeText()
   const from = gathering.actualStart ?? gathering.plannedStart
   const until = gathering.actualEnd ?? gathering.plannedEnd
   const when = `${showMoment(from, language)}${until === null ? '' : ` – ${showTime(until, language)}`}`
@@ -137,7 +137,7 @@ function Notice({ gathering }: { gathering: Gathering }) {
 /** Is each segment valid, by how many, by which article: the platform's own sentences. */
 function Verdicts({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const look = useVerdict()
   const [asking, setAsking] = useState<Gathering['verdicts'][number]>()
   const verdicts = verdictsToShow(gathering)
@@ -158,7 +158,7 @@ function Verdicts({ gathering }: { gathering: Gathering }) {
                 </button>
               )}
             </div>
-            <p>{say(verdict.sentence)}</p>
+            <p>{localize(verdict.sentence)}</p>
           </li>
         ))}
       </ul>
@@ -233,7 +233,7 @@ function rosterName({ name, leaveReason, capacity }: Gathering['roster'][number]
 
 function Resolutions({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   if (gathering.resolutions.length === 0) return null
   return (
     <section aria-labelledby="resolutions">
@@ -247,7 +247,7 @@ function Resolutions({ gathering }: { gathering: Gathering }) {
               {t(resolution.passed ? 'shared.vote.passed' : 'shared.vote.notPassed')}
             </span>
           </p>
-          <p className="quiet">{say(resolution.sentence)}</p>
+          <p className="quiet">{localize(resolution.sentence)}</p>
         </div>
       ))}
     </section>
@@ -289,7 +289,7 @@ function Minutes({ gathering }: { gathering: Gathering }) {
 function Amendments({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const language = useLanguage()
-  const say = useSay()
+  const localize = useLocalize()
   if (gathering.amendments.length === 0) return null
   return (
     <section aria-labelledby="amendments">
@@ -297,10 +297,10 @@ function Amendments({ gathering }: { gathering: Gathering }) {
       {gathering.amendments.map((amendment) => (
         <div key={amendment.id} className="card">
           <p className="quiet">
-            {showMoment(amendment.at, language)} · {amendment.byName} · {say(amendment.words.what)}
+            {showMoment(amendment.at, language)} · {amendment.byName} · {localize(amendment.words.what)}
           </p>
           <p>
-            <del>{say(amendment.words.old)}</del> <ins>{say(amendment.words.new)}</ins>
+            <del>{localize(amendment.words.old)}</del> <ins>{localize(amendment.words.new)}</ins>
           </p>
           <p className="quiet">{t('mobile.meeting.because', { reason: amendment.reason })}</p>
         </div>

@@ -11,7 +11,7 @@ import { Field } from '../../../ui/Field.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { ReadAloud } from '../../../ui/ReadAloud.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import { useRefused } from '../../../portal/sync/useRefused.ts'
 import { Contributions } from './Contributions.tsx'
 import { useDraft } from './draft.ts'
@@ -146,7 +146,7 @@ function Say({ gathering, owner }: { gathering: Gathering; owner: string }) {
           />
         )}
       </Field>
-      <Wrong problem={refused ?? came?.problem ?? (notes.problem?.code === 'OFFLINE' ? null : notes.problem)} />
+      <ErrorMessage problem={refused ?? came?.problem ?? (notes.problem?.code === 'OFFLINE' ? null : notes.problem)} />
       <button
         type="button"
         className="button wide"

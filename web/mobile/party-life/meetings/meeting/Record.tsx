@@ -9,7 +9,7 @@ import { putRecord } from '#contract/party-life/record'
 import { dayOf, timeOf } from '../../../../shared/dates.ts'
 import { newId } from '../../../../shared/device.ts'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
-import { useSay, useT } from '../../../../shared/i18n.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { recordIn } from '../../../../shared/offline/defaults.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { comparable, newItem, type Recorded, useOnRecord, useRecording, writtenOn } from '../../../../shared/party-life/meetings/record.ts'
@@ -18,7 +18,7 @@ import { whatWaits } from '../../../../shared/tasks.ts'
 import { Fields } from '../../../ui/Fields.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import { type Refused, useRefused } from '../../../portal/sync/useRefused.ts'
 import { Contributions } from './Contributions.tsx'
 import { useDraft } from './draft.ts'
@@ -41,7 +41,7 @@ const endOf = ({ plannedEnd }: Gathering, now: string) =>
 
 function RecordForm({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const { me } = useSession()
   const [, navigate] = useLocation()
   const { organisationId, id: gatheringId } = gathering
@@ -82,7 +82,7 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
       }
       foot={
         <>
-          <Wrong problem={problem} except={['body']} />
+          <ErrorMessage problem={problem} except={['body']} />
           <p className="note">{t('mobile.record.signNote')}</p>
           <div className="acts">
             <button type="submit" form="record" className="button" disabled={putting.busy || !open || isOvertaken}>
@@ -96,7 +96,7 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
         {!open && <p className="note">{t('mobile.record.closed')}</p>}
         {given !== undefined && (
           <section className="card late-edge">
-            <p>{say(given.body)}</p>
+            <p>{localize(given.body)}</p>
           </section>
         )}
         {isOvertaken && (

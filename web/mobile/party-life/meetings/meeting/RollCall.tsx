@@ -4,14 +4,14 @@ import { Link } from 'wouter'
 import { putAttendance } from '#contract/party-life/attendance'
 import { attendanceStates, capacities, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
 import { showTime } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { readTold } from '../../../../shared/offline/offline.ts'
 import { isOnTheWay, nextMark, restOf } from '../../../../shared/party-life/meetings/rollCall.ts'
 import { useRollParts } from '../../../../shared/party-life/meetings/rollParts.tsx'
 import { Proposed } from '../../../../shared/core/rooms/late.ts'
 import { useVerdict } from '../../../../shared/party-life/meetings/verdicts.ts'
 import { Page } from '../../../ui/Page.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import { useRefused } from '../../../portal/sync/useRefused.ts'
 import { type Attendance, type Gathering, type GatheringPath, isPresent, pathOf } from './gathering.ts'
 import { type Roll, useRoll } from './useRoll.ts'
@@ -38,7 +38,7 @@ export function RollCall(path: GatheringPath) {
 
 function Names({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const roll = useRoll(gathering)
   const [undo, setUndo] = useState<readonly Attendance[]>()
   const rows = gathering.roster.map((row) => ({ ...row, ...roll.waiting.get(row.memberId) }))
@@ -92,7 +92,7 @@ function Names({ gathering }: { gathering: Gathering }) {
         <Saved roll={roll} />
       </Arithmetic>
       {refused === undefined ? (
-        roll.problem?.code !== 'OFFLINE' && <Wrong problem={roll.problem} />
+        roll.problem?.code !== 'OFFLINE' && <ErrorMessage problem={roll.problem} />
       ) : (
         <section className="card late-edge" role="alert">
           <p>{refused.problem.message}</p>
@@ -140,7 +140,7 @@ function Names({ gathering }: { gathering: Gathering }) {
             <button type="button" disabled={!open} onClick={() => mark(row, nextMark[row.state])}>
               <b>
                 {row.name}
-                {row.apart && <small> {say(row.apart)}</small>}
+                {row.apart && <small> {localize(row.apart)}</small>}
               </b>
               <span>
                 <i aria-hidden="true">{shapes[row.state]} </i>
@@ -177,7 +177,7 @@ function Names({ gathering }: { gathering: Gathering }) {
 /** 应到 9 · 实到 8, and whether it is valid, by how many and by which article: the platform's own verdicts. */
 function Arithmetic({ gathering, present, children }: { gathering: Gathering; present: number; children: ReactNode }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const look = useVerdict()
   const stale = present !== gathering.present
   return (
@@ -191,7 +191,7 @@ function Arithmetic({ gathering, present, children }: { gathering: Gathering; pr
           <li key={verdict.segmentId} className={look(verdict).tone}>
             <i aria-hidden="true">{look(verdict).sign} </i>
             {t('mobile.meeting.verdict', { kind: t(segmentKinds.words[verdict.kind]), valid: look(verdict).word })}
-            <small>{say(verdict.sentence)}</small>
+            <small>{localize(verdict.sentence)}</small>
           </li>
         ))}
       </ul>

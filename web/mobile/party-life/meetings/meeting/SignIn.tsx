@@ -10,7 +10,7 @@ import { useAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import { attendingPost, type Gathering, type GatheringPath, isPresent, may, pathOf } from './gathering.ts'
 import { WithGathering } from './WithGathering.tsx'
 
@@ -115,7 +115,7 @@ function SigningIn({ gathering }: { gathering: Gathering }) {
           </form>
         </>
       )}
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       <p className="note">{t('mobile.signIn.stored')}</p>
     </Page>
   )

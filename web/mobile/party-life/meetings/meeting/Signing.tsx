@@ -3,7 +3,7 @@ import { signRecord } from '#contract/party-life/record'
 import { showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import { Advice } from './Advice.tsx'
 import type { Gathering } from './gathering.ts'
 
@@ -36,7 +36,7 @@ export function Sign({ gathering }: { gathering: Gathering }) {
   return (
     <>
       <Advice gathering={gathering} />
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       <p className="note">{t('mobile.sign.consequence')}</p>
       <div className="acts">
         <button

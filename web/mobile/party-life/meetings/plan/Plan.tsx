@@ -13,7 +13,7 @@ import { planIn } from '../../../../shared/offline/defaults.ts'
 import { useSync } from '../../../../shared/offline/useSync.ts'
 import { type Kind, newPlan, type Planned, planOf, segmentsOf, usePlanning } from '../../../../shared/party-life/meetings/plan.ts'
 import { among, pathsOf } from '../../../../shared/questions.ts'
-import { useOperation, useWork } from '../../../../shared/query.ts'
+import { useOperation, useAsyncAction } from '../../../../shared/query.ts'
 import { newItem } from '../../../../shared/party-life/meetings/record.ts'
 import { useSameMonth } from '../../../../shared/party-life/meetings/sameMonth.ts'
 import { useSession } from '../../../../shared/session.tsx'
@@ -26,7 +26,7 @@ import { addDays, today } from '../../../ui/days.ts'
 import { Fields } from '../../../ui/Fields.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import { type Refused, useRefused } from '../../../portal/sync/useRefused.ts'
 import { GuestFields } from './Guests.tsx'
 
@@ -126,7 +126,7 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
   }, [])
   const isGroup = post?.organisationKind === 'GROUP'
   const aboveBranches = before?.aboveBranches ?? (post !== null && isCommittee({ kind: post.organisationKind }))
-  const saving = useWork(save)
+  const saving = useAsyncAction(save)
   const problem = saving.problem ?? refused ?? null
   const planning = usePlanning({ organisationId, aboveBranches, isGroup }, draft, problem)
   const { plan, kinds, agenda, asks, wrong } = planning
@@ -157,7 +157,7 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
       back={before === undefined ? '/meetings' : pathOf(before)}
       foot={
         <>
-          <Wrong problem={problem} except={['body.segments', ...pathsOf(asks)]} />
+          <ErrorMessage problem={problem} except={['body.segments', ...pathsOf(asks)]} />
           <div className="acts">
             {before === undefined && (
               <button

@@ -9,35 +9,36 @@ import {
   withdrawAgreement,
 } from '#contract/portal/agreements'
 import { showDay, showMoment } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { Failed, Loading } from '../../../../shared/states.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { Sheet } from '../../../ui/Sheet.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { BottomSheet } from '../../../ui/Sheet.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 
 type Agreement = z.output<typeof AgreementShape>
 
 export function Agreements() {
   const t = useT()
-  const asked = useOperation(listAgreements, {})
+  const request = useOperation(listAgreements, {})
   return (
     <Page title={t('shared.agreements.title')} back="/">
-      {asked.data === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
-      {asked.data !== undefined && (
+      {request.data === undefined &&
+        (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
+      {request.data !== undefined && (
         <>
           <section aria-labelledby="others">
             <h2 id="others">{t('shared.agreements.others')}</h2>
-            {asked.data.others.length === 0 && <p className="nothing">{t('shared.agreements.othersNone')}</p>}
-            {asked.data.others.map((one) => (
+            {request.data.others.length === 0 && <p className="nothing">{t('shared.agreements.othersNone')}</p>}
+            {request.data.others.map((one) => (
               <Waiting key={one.id} asked={one} />
             ))}
           </section>
-          {asked.data.mine.length > 0 && (
+          {request.data.mine.length > 0 && (
             <section aria-labelledby="own">
               <h2 id="own">{t('shared.agreements.mine')}</h2>
-              {asked.data.mine.map((one) => (
+              {request.data.mine.map((one) => (
                 <Own key={one.id} asked={one} />
               ))}
             </section>
@@ -50,11 +51,11 @@ export function Agreements() {
 
 function About({ asked: { about, byName, madeAt, goodUntil, state } }: { asked: Agreement }) {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
   return (
     <>
-      <h3>{say(about)}</h3>
+      <h3>{localize(about)}</h3>
       <p className="quiet">
         {t('shared.agreements.by', { name: byName, time: showMoment(madeAt, language) })}
         {state === 'ASKED' && <> · {t('shared.agreements.until', { day: showDay(goodUntil, language) })}</>}
@@ -76,7 +77,7 @@ function Waiting({ asked }: { asked: Agreement }) {
   return (
     <article className="card">
       <About asked={asked} />
-      {!refusing && <Wrong problem={problem} />}
+      {!refusing && <ErrorMessage problem={problem} />}
       <div className="card-acts">
         <button type="button" className="button small" disabled={busy} onClick={() => decide(true)}>
           {t('shared.agreements.agree')}
@@ -86,19 +87,19 @@ function Waiting({ asked }: { asked: Agreement }) {
         </button>
       </div>
       {refusing && (
-        <Sheet title={t('shared.agreements.refuse')} onClose={() => setRefusing(false)}>
+        <BottomSheet title={t('shared.agreements.refuse')} onClose={() => setRefusing(false)}>
           <form noValidate onSubmit={refuse}>
             <Field label={t('shared.agreements.why')} wrong={problem?.of('body.reason')}>
               {(attributes) => (
                 <textarea {...attributes} rows={3} maxLength={200} value={reason} onChange={(event) => setReason(event.target.value)} />
               )}
             </Field>
-            <Wrong problem={problem} except={['body.reason']} />
+            <ErrorMessage problem={problem} except={['body.reason']} />
             <button type="submit" className="button wide" disabled={busy}>
               {t('shared.agreements.refuse')}
             </button>
           </form>
-        </Sheet>
+        </BottomSheet>
       )}
     </article>
   )
@@ -115,7 +116,7 @@ function Own({ asked }: { asked: Agreement }) {
         {t(agreementStates.words[state])}
         {reason !== '' && <> · {t('shared.agreements.decided', { name: decidedByName, reason })}</>}
       </p>
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
       {state === 'ASKED' && (
         <div className="card-acts">
           <button

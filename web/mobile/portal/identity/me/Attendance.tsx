@@ -14,8 +14,8 @@ import { type Held, heldOf, presentAt } from './held.ts'
 export function Attendance() {
   const t = useT()
   const language = useLanguage()
-  const asked = useOperation(listMyGatherings, { query: { limit: 200 } })
-  const held = asked.data === undefined ? [] : heldOf(asked.data)
+  const request = useOperation(listMyGatherings, { query: { limit: 200 } })
+  const held = request.data === undefined ? [] : heldOf(request.data)
   const years = [...new Set([thisYear(), ...held.map(({ heldOn }) => heldOn.slice(0, 4))])]
   const [year, setYear] = useState(years[0] ?? '')
   const rows = held.filter(({ heldOn }) => heldOn.startsWith(year))
@@ -38,8 +38,9 @@ export function Attendance() {
   )
   return (
     <Page title={t('mobile.attendance.title')} back="/me">
-      {asked.data === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
-      {asked.data !== undefined && (
+      {request.data === undefined &&
+        (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
+      {request.data !== undefined && (
         <>
           {years.length > 1 && <YearChoice year={year} years={years} onChange={setYear} />}
           <section className="card totals" aria-label={t('mobile.attendance.totals', { year })}>

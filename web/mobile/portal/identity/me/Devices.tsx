@@ -3,27 +3,28 @@ import { listSessions, revokeSession } from '#contract/portal/identity'
 import { call } from '../../../../shared/client.ts'
 import { showDay, showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
-import { useAction, useOperation, useWork } from '../../../../shared/query.ts'
+import { useAction, useOperation, useAsyncAction } from '../../../../shared/query.ts'
 import { Failed, Loading } from '../../../../shared/states.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 
 export function Devices() {
   const t = useT()
   const language = useLanguage()
-  const asked = useOperation(listSessions, {})
+  const request = useOperation(listSessions, {})
   const { run, busy, problem } = useAction(revokeSession)
-  const others = (asked.data?.items ?? []).filter(({ current }) => !current).map(({ id }) => id)
-  const all = useWork(async (ids: string[]) => {
+  const others = (request.data?.items ?? []).filter(({ current }) => !current).map(({ id }) => id)
+  const all = useAsyncAction(async (ids: string[]) => {
     for (const sessionId of ids) await call(revokeSession, { params: { sessionId } })
   })
   return (
     <Page title={t('mobile.devices.title')} back="/me">
-      {asked.data === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
-      <Wrong problem={problem ?? all.problem} />
-      {asked.data !== undefined && (
+      {request.data === undefined &&
+        (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
+      <ErrorMessage problem={problem ?? all.problem} />
+      {request.data !== undefined && (
         <ul className="rows card">
-          {asked.data.items.map((session) => (
+          {request.data.items.map((session) => (
             <li key={session.id}>
               <div>
                 <span>

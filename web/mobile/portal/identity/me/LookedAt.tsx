@@ -1,30 +1,31 @@
 /** Who looked at my data, when, in which post and for what. */
 import { listWhoLooked } from '#contract/portal/identity'
 import { showMoment } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { Empty, Failed, Loading } from '../../../../shared/states.tsx'
 import { Page } from '../../../ui/Page.tsx'
 
 export function LookedAt() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
-  const asked = useOperation(listWhoLooked, {})
+  const request = useOperation(listWhoLooked, {})
   return (
     <Page title={t('mobile.looked.title')} back="/me">
       <p className="note">{t('mobile.looked.hint')}</p>
-      {asked.data === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
-      {asked.data?.items.length === 0 && <Empty text={t('mobile.looked.empty')} />}
-      {asked.data !== undefined && asked.data.items.length > 0 && (
+      {request.data === undefined &&
+        (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
+      {request.data?.items.length === 0 && <Empty text={t('mobile.looked.empty')} />}
+      {request.data !== undefined && request.data.items.length > 0 && (
         <ul className="rows card">
-          {asked.data.items.map((entry) => (
+          {request.data.items.map((entry) => (
             <li key={entry.id}>
               <div>
                 <span>
                   {entry.actorName} · {entry.post}
                   <small>
-                    {say(entry.operationName)}
+                    {localize(entry.operationName)}
                     {entry.times > 1 && <> · {t('mobile.looked.times', { count: entry.times })}</>}
                     {entry.purpose !== null && <> · {t('mobile.looked.purpose', { purpose: entry.purpose })}</>}
                   </small>

@@ -2,7 +2,7 @@
 import { Redirect, useLocation } from 'wouter'
 import { roles } from '#contract/roles'
 import { setLanguage, useLanguage, useT } from '../../../../shared/i18n.ts'
-import { chooseElder, chooseTheme, useElder, useThemeChoice } from '../../../../shared/appearance.ts'
+import { chooseElder, chooseTheme, useLargeText, useThemeChoice } from '../../../../shared/appearance.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Choice } from '../../../ui/Choice.tsx'
 import { Page } from '../../../ui/Page.tsx'
@@ -12,7 +12,7 @@ import { groups, placesFor } from '../../../routes.ts'
 
 export function Me() {
   const t = useT()
-  const elder = useElder()
+  const elder = useLargeText()
   const session = useSession()
   const { me, post, signOut } = session
   const [, navigate] = useLocation()

@@ -6,7 +6,7 @@ import { useOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { may } from '../../../party-life/meetings/meeting/gathering.ts'
 import { PhoneNumber } from '../notices/Ring.tsx'
-import { Asked } from '../../../ui/QueryBoundary.tsx'
+import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { Page } from '../../../ui/Page.tsx'
 
 export function Members() {
@@ -14,7 +14,7 @@ export function Members() {
   const { post } = useSession()
   const [q, setQ] = useState('')
   const organisationId = post?.organisationId ?? ''
-  const asked = useOperation(listMembers, { params: { organisationId }, query: { limit: 200 } })
+  const request = useOperation(listMembers, { params: { organisationId }, query: { limit: 200 } })
   return (
     <Page title={t('mobile.members.title')} back="/me">
       <input
@@ -24,7 +24,7 @@ export function Members() {
         value={q}
         onChange={(event) => setQ(event.target.value)}
       />
-      <Asked asked={asked}>
+      <QueryBoundary asked={request}>
         {({ items }) => (
           <ul className="rows card">
             {items
@@ -44,7 +44,7 @@ export function Members() {
               ))}
           </ul>
         )}
-      </Asked>
+      </QueryBoundary>
     </Page>
   )
 }

@@ -10,12 +10,12 @@ import { Page } from '../../../ui/Page.tsx'
 export function MyRecord() {
   const t = useT()
   const language = useLanguage()
-  const asked = useOperation(getMyMember, {})
-  const member = asked.data
+  const request = useOperation(getMyMember, {})
+  const member = request.data
   const day = (value: string | null) => (value === null ? '' : showDay(value, language))
   return (
     <Page title={t('mobile.mine.record')} back="/me">
-      {member === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
+      {member === undefined && (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
       {member === null && <Empty text={t('mobile.member.none')} />}
       {member !== null && member !== undefined && (
         <>

@@ -6,7 +6,7 @@ import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 
 export function NewPhone() {
   const t = useT()
@@ -68,7 +68,7 @@ export function NewPhone() {
               )}
             </Field>
           )}
-          <Wrong problem={problem} except={['body.phone', 'body.code']} />
+          <ErrorMessage problem={problem} except={['body.phone', 'body.code']} />
           <button type="submit" className="button wide" disabled={asking.busy || changing.busy}>
             {t(sent === undefined ? 'shared.signIn.ask' : 'mobile.newPhone.save')}
           </button>

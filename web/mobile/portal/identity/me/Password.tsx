@@ -6,7 +6,7 @@ import { useAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 
 export function Password() {
   const t = useT()
@@ -56,7 +56,7 @@ export function Password() {
           <input type="checkbox" checked={shown} onChange={(event) => setShown(event.target.checked)} />
           <span>{t('shared.password.show')}</span>
         </label>
-        <Wrong problem={setting.problem ?? removing.problem} except={['body.password']} />
+        <ErrorMessage problem={setting.problem ?? removing.problem} except={['body.password']} />
         <button type="submit" className="button wide" disabled={setting.busy || password.length < 10}>
           {t('shared.password.save')}
         </button>

@@ -19,7 +19,7 @@ import { Failed, Loading } from '../../../../shared/states.tsx'
 import { may } from '../../../party-life/meetings/meeting/gathering.ts'
 import { Page } from '../../../ui/Page.tsx'
 import { Switch } from '../../../ui/Switch.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 import { canPush, subscribeHere, unsubscribeHere } from './push.ts'
 
 /** What can be silenced, with the kinds of notices by their names in the platform. */
@@ -75,7 +75,7 @@ function What({ choices }: { choices: z.output<typeof NotificationChoices> }) {
             />
           ))}
       </div>
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
     </section>
   )
 }
@@ -109,7 +109,7 @@ function Where({ choices, channels }: { choices: z.output<typeof NotificationCho
           </>
         )}
       </div>
-      <Wrong problem={digest.problem ?? sms.problem} />
+      <ErrorMessage problem={digest.problem ?? sms.problem} />
       {channels.messages.length > 0 && (
         <ul className="rows card" aria-label={t('mobile.reminders.messages')}>
           {channels.messages.map(({ id, at, text }) => (
@@ -160,7 +160,7 @@ function OnThisDevice({ channels }: { channels: z.output<typeof Channels> }) {
           {t(`mobile.reminders.push_${refused}`)}
         </p>
       )}
-      <Wrong problem={putting.problem ?? removing.problem} />
+      <ErrorMessage problem={putting.problem ?? removing.problem} />
     </>
   )
 }

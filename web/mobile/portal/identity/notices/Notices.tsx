@@ -3,9 +3,9 @@ import { useState } from 'react'
 import { listNotifications, readNotification } from '#contract/portal/notifications'
 import { call } from '../../../../shared/client.ts'
 import { showMoment } from '../../../../shared/dates.ts'
-import { useLanguage, useSay, useT } from '../../../../shared/i18n.ts'
-import { useElder } from '../../../../shared/appearance.ts'
-import { useAction, usePages, useWork } from '../../../../shared/query.ts'
+import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { useLargeText } from '../../../../shared/appearance.ts'
+import { useAction, usePagedOperation, useAsyncAction } from '../../../../shared/query.ts'
 import { Empty, Failed, Loading } from '../../../../shared/states.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { PlaceLink } from '../../../ui/PlaceLink.tsx'
@@ -16,23 +16,24 @@ const fewNotices = 3
 
 export function Notices() {
   const t = useT()
-  const say = useSay()
+  const localize = useLocalize()
   const language = useLanguage()
-  const asked = usePages(listNotifications, { query: { limit: 30 } })
+  const request = usePagedOperation(listNotifications, { query: { limit: 30 } })
   const { run } = useAction(readNotification)
-  const readingAll = useWork((ids: readonly string[]) =>
+  const readingAll = useAsyncAction((ids: readonly string[]) =>
     Promise.all(ids.map((id) => call(readNotification, { params: { notificationId: id } }))),
   )
-  const elder = useElder()
+  const elder = useLargeText()
   const [all, setAll] = useState(false)
-  const items = asked.data?.items ?? []
+  const items = request.data?.items ?? []
   const shown = elder && !all ? items.slice(0, fewNotices) : items
   const unread = shown.flatMap(({ id, readAt }) => (readAt === null ? [id] : []))
-  const aloud = shown.flatMap((notice) => [say(notice.title), say(notice.body), say(notice.because)]).join('\n')
+  const aloud = shown.flatMap((notice) => [localize(notice.title), localize(notice.body), localize(notice.because)]).join('\n')
   return (
     <Page title={t('mobile.notices.title')} back="/">
-      {asked.data === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
-      {asked.data !== undefined && items.length === 0 && <Empty text={t('mobile.notices.empty')} />}
+      {request.data === undefined &&
+        (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
+      {request.data !== undefined && items.length === 0 && <Empty text={t('mobile.notices.empty')} />}
       {unread.length > 1 && (
         <button type="button" className="text" disabled={readingAll.busy} onClick={() => void readingAll.run(unread).catch(() => {})}>
           {t('mobile.notices.readAll')}
@@ -49,15 +50,15 @@ export function Notices() {
                 if (notice.readAt === null) run({ params: { notificationId: notice.id } }).catch(() => {})
               }}
             >
-              {say(notice.title)}
+              {localize(notice.title)}
             </PlaceLink>
           </h2>
-          <p>{say(notice.body)}</p>
+          <p>{localize(notice.body)}</p>
           <p className="quiet">
             {showMoment(notice.at, language)}
             {notice.readAt === null && <> · {t('mobile.notices.unread')}</>}
           </p>
-          <p className="quiet">{say(notice.because)}</p>
+          <p className="quiet">{localize(notice.because)}</p>
         </article>
       ))}
       {shown.length < items.length && (
@@ -65,8 +66,8 @@ export function Notices() {
           {t('mobile.notices.older')}
         </button>
       )}
-      {shown.length === items.length && asked.hasNextPage && (
-        <button type="button" className="text more" disabled={asked.isFetchingNextPage} onClick={() => void asked.fetchNextPage()}>
+      {shown.length === items.length && request.hasNextPage && (
+        <button type="button" className="text more" disabled={request.isFetchingNextPage} onClick={() => void request.fetchNextPage()}>
           {t('mobile.notices.older')}
         </button>
       )}

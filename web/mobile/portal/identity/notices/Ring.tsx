@@ -8,20 +8,21 @@ import { useSession } from '../../../../shared/session.tsx'
 import { Empty, Failed, Loading } from '../../../../shared/states.tsx'
 import { may } from '../../../party-life/meetings/meeting/gathering.ts'
 import { Page } from '../../../ui/Page.tsx'
-import { Wrong } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/Wrong.tsx'
 
 export function Ring() {
   const t = useT()
   const language = useLanguage()
   const { post } = useSession()
   const organisationId = post?.organisationId ?? ''
-  const asked = useOperation(listToRing, { params: { organisationId } }, { enabled: may(post, 'write:gathering') })
+  const request = useOperation(listToRing, { params: { organisationId } }, { enabled: may(post, 'write:gathering') })
   return (
     <Page title={t('mobile.ring.title')} back="/notices">
-      {asked.data === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
-      {asked.data?.items.length === 0 && <Empty text={t('mobile.ring.empty')} />}
-      {asked.data !== undefined && asked.data.items.length > 0 && <p className="note">{t('mobile.ring.hint')}</p>}
-      {asked.data?.items.map(({ id, review, title: of, plannedStart, place, calledOff, people }) => {
+      {request.data === undefined &&
+        (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
+      {request.data?.items.length === 0 && <Empty text={t('mobile.ring.empty')} />}
+      {request.data !== undefined && request.data.items.length > 0 && <p className="note">{t('mobile.ring.hint')}</p>}
+      {request.data?.items.map(({ id, review, title: of, plannedStart, place, calledOff, people }) => {
         const title = review === null ? of : t('mobile.ring.review', { year: review })
         return (
           <section key={id} aria-labelledby={id}>
@@ -69,7 +70,7 @@ export function PhoneNumber({ organisationId, memberId, title }: { organisationI
       <button type="button" className="text" disabled={busy} onClick={look}>
         {t('mobile.ring.number')}
       </button>
-      <Wrong problem={problem} />
+      <ErrorMessage problem={problem} />
     </>
   )
 }

@@ -10,7 +10,7 @@ import { useT } from '../../../../shared/i18n.ts'
 import { openDrafts } from '../../../../shared/offline/drafts.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import '../../../../shared/public-services/stations/translations.ts'
-import { Sheet } from '../../../ui/Sheet.tsx'
+import { BottomSheet } from '../../../ui/Sheet.tsx'
 import { wayFrom } from './way.ts'
 import './kiosk.css'
 
@@ -115,18 +115,18 @@ export function Kiosk({ children }: { children: ReactNode }) {
         {children}
       </Router>
       {refused && (
-        <Sheet title={t('stations.kiosk.refused')} onClose={() => setRefused(false)}>
+        <BottomSheet title={t('stations.kiosk.refused')} onClose={() => setRefused(false)}>
           <p>{t('stations.kiosk.refusedNote')}</p>
-        </Sheet>
+        </BottomSheet>
       )}
       {left !== undefined && (
-        <Sheet title={t('stations.kiosk.there')} onClose={goOn}>
+        <BottomSheet title={t('stations.kiosk.there')} onClose={goOn}>
           <p role="timer">{t('stations.kiosk.ends', { n: left })}</p>
           <button type="button" className="button" onClick={goOn}>
             {t('stations.kiosk.goOn')}
           </button>
           {endButton}
-        </Sheet>
+        </BottomSheet>
       )}
     </div>
   )

@@ -2,12 +2,12 @@
 import type { z } from 'zod'
 import type { SecretaryReport } from '#contract/appraisal/appraisals'
 import { bands } from '#contract/appraisal/assessments'
-import { addWords, useT } from '../../../i18n.ts'
+import { addTranslations, useT } from '../../../i18n.ts'
 import en from '../i18n/appraisal.en.json'
 import zh from '../i18n/appraisal.zh.json'
 import './appraisal.css'
 
-addWords({ appraisal: zh }, { appraisal: en })
+addTranslations({ appraisal: zh }, { appraisal: en })
 
 type Report = z.output<typeof SecretaryReport>
 

@@ -2,7 +2,7 @@
 import { assessmentStates, bands, listAssessed } from '#contract/appraisal/assessments'
 import type { ReturnsOf } from '#contract/operation'
 import { getUnitStanding, listUnitRows } from '#contract/appraisal/schemes'
-import { fullMarks, inPoints } from '#rules'
+import { fullMarks, formatPoints } from '#rules'
 import { useT } from '../../../i18n.ts'
 import { useOperation } from '../../../query.ts'
 import { OwnSession } from '../sessions/OwnSession.tsx'
@@ -27,21 +27,21 @@ function Standing({ assessment: { scheme, year }, params }: Assessed) {
   const { measured, reckoning, isFrozen, meter } = data
   const { counted, deductions, bonus } = reckoning
   const ofPanel = scheme.indicators.reduce((all, { kind, weight }) => all + (kind === 'RUBRIC' ? weight : 0), 0)
-  const from = (['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).map((band) => `${t(bands.words[band])} ≥ ${inPoints(scheme.bands[band])}`)
+  const from = (['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).map((band) => `${t(bands.words[band])} ≥ ${formatPoints(scheme.bands[band])}`)
   return (
     <section className="card" aria-label={t('schemes.standing.title')}>
       <h2>{t('schemes.standing.title')}</h2>
       {counted.weight > 0 && (
         <p className="standing-sum">
-          <b>{inPoints(counted.points)}</b> / {inPoints(counted.weight)}
-          {deductions > 0 && <span className="tag">{t('schemes.standing.less', { given: inPoints(deductions) })}</span>}
-          {bonus > 0 && <span className="tag">{t('schemes.standing.plus', { given: inPoints(bonus) })}</span>}
+          <b>{formatPoints(counted.points)}</b> / {formatPoints(counted.weight)}
+          {deductions > 0 && <span className="tag">{t('schemes.standing.less', { given: formatPoints(deductions) })}</span>}
+          {bonus > 0 && <span className="tag">{t('schemes.standing.plus', { given: formatPoints(bonus) })}</span>}
         </p>
       )}
       <p className="quiet">
         {t(isFrozen ? 'schemes.standing.frozen' : 'schemes.standing.live', { year })}
-        {counted.weight + ofPanel < fullMarks && t('schemes.standing.idle', { weight: inPoints(fullMarks - counted.weight - ofPanel) })}
-        {ofPanel > 0 && t('schemes.standing.panel', { weight: inPoints(ofPanel) })}
+        {counted.weight + ofPanel < fullMarks && t('schemes.standing.idle', { weight: formatPoints(fullMarks - counted.weight - ofPanel) })}
+        {ofPanel > 0 && t('schemes.standing.panel', { weight: formatPoints(ofPanel) })}
       </p>
       <Indicators indicators={scheme.indicators} lines={reckoning.lines} measured={measured} rows={{ operation: listUnitRows, params }} />
       <p className="quiet">{t('schemes.standing.bands', { from: from.join(' · ') })}</p>

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import type { z } from 'zod'
 import { bands, type Scheme } from '#contract/appraisal/assessments'
 import { appealStates, type Feedback, type Mending, mendingStates, type Result } from '#contract/appraisal/results'
-import { inPoints } from '#rules'
+import { formatPoints } from '#rules'
 import { showDay } from '../../../dates.ts'
 import { useLanguage, useT } from '../../../i18n.ts'
 import { Indicators, type RowsAt } from './Indicator.tsx'
@@ -20,11 +20,11 @@ export type RenderCase = (caseId: string, words: string, step?: string) => React
 export function Outcome({ feedback, scheme, children }: { feedback: Told; scheme: Scale; children?: ReactNode }) {
   const t = useT()
   const { band, total, sentence, number, causes, changes } = feedback
-  const from = (['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).map((each) => `${t(bands.words[each])} ≥ ${inPoints(scheme.bands[each])}`)
+  const from = (['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).map((each) => `${t(bands.words[each])} ≥ ${formatPoints(scheme.bands[each])}`)
   return (
     <>
       <p className="result-band">
-        <b>{t(bands.words[band])}</b> {t('results.total', { total: inPoints(total) })} {children}
+        <b>{t(bands.words[band])}</b> {t('results.total', { total: formatPoints(total) })} {children}
       </p>
       <p className="quiet">
         {t(sentence)}

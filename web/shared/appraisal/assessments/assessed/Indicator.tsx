@@ -4,9 +4,9 @@ import type { z } from 'zod'
 import { bands, type Indicator as Declared, indicatorKinds, type Reckoning } from '#contract/appraisal/assessments'
 import { type Fact, type FactQuery, type FactRows, factsIn, factWords } from '#contract/appraisal/facts'
 import type { Operation } from '#contract/operation'
-import { inPoints, type Measured } from '#rules'
-import { useSay, useT } from '../../../i18n.ts'
-import { usePages } from '../../../query.ts'
+import { formatPoints, type Measured } from '#rules'
+import { useLocalize, useT } from '../../../i18n.ts'
+import { usePagedOperation } from '../../../query.ts'
 import { Failed, Loading } from '../../../states.tsx'
 import { formulaInWords } from './translations.ts'
 
@@ -38,8 +38,11 @@ interface Props {
 
 /** `kept`: the number that counted. */
 function Rows({ fact, kept, rows: { operation, params, renderRecords } }: { fact: Fact; kept: number; rows: RowsAt }) {
-  const [t, say] = [useT(), useSay()]
-  const { data, error, refetch, hasNextPage, fetchNextPage, isFetching } = usePages(operation, { params, query: { fact, limit: 20 } })
+  const [t, say] = [useT(), useLocalize()]
+  const { data, error, refetch, hasNextPage, fetchNextPage, isFetching } = usePagedOperation(operation, {
+    params,
+    query: { fact, limit: 20 },
+  })
   if (data === undefined) return error === null ? <Loading /> : <Failed problem={error} retry={() => void refetch()} />
   const count = data.pages[0]?.count ?? 0
   return (
@@ -101,15 +104,15 @@ function Found({ indicator: { kind, weight, code }, line, measured }: Props) {
   const given = line?.points ?? null
   if (kind === 'VETO') return <span className={measured[code] ? 'bad' : 'quiet'}>{line === undefined ? '' : t(line.sentence)}</span>
   if (kind === 'DEDUCTION' || kind === 'BONUS')
-    return <b>{given === null ? '' : `${given > 0 ? '+' : given < 0 ? '−' : ''}${inPoints(Math.abs(given))}`}</b>
+    return <b>{given === null ? '' : `${given > 0 ? '+' : given < 0 ? '−' : ''}${formatPoints(Math.abs(given))}`}</b>
   return (
     <span>
       {given === null ? (
         <span className="quiet">{kind === 'RUBRIC' ? t(indicatorKinds.words.RUBRIC) : line && t('schemes.notApplied')}</span>
       ) : (
-        <b>{inPoints(given)}</b>
+        <b>{formatPoints(given)}</b>
       )}
-      <span className="quiet"> / {inPoints(weight)}</span>
+      <span className="quiet"> / {formatPoints(weight)}</span>
     </span>
   )
 }
@@ -131,12 +134,12 @@ export function IndicatorLine(props: Props) {
         {formula !== undefined && <Figures {...props} />}
         {rubric?.map(({ from, words }) => (
           <p key={from}>
-            <span className="tag">{t('schemes.fromMark', { from: inPoints(from) })}</span> {words}
+            <span className="tag">{t('schemes.fromMark', { from: formatPoints(from) })}</span> {words}
           </p>
         ))}
         {(isOnTop || kind === 'VETO') && (
           <p className="quiet">
-            {isOnTop ? t('schemes.upTo', { most: inPoints(weight) }) : t('schemes.atMost', { band: t(bands.words[atMost]) })}
+            {isOnTop ? t('schemes.upTo', { most: formatPoints(weight) }) : t('schemes.atMost', { band: t(bands.words[atMost]) })}
             {formula === undefined && t('schemes.byOffice')}
           </p>
         )}

@@ -1,7 +1,7 @@
 /** Words and styles of results come with their pages. */
-import { addWords } from '../../../i18n.ts'
+import { addTranslations } from '../../../i18n.ts'
 import en from '../i18n/results.en.json'
 import zh from '../i18n/results.zh.json'
 import './results.css'
 
-addWords({ results: zh }, { results: en })
+addTranslations({ results: zh }, { results: en })

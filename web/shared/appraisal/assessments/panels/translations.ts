@@ -1,9 +1,9 @@
 /** Words and styles of panels and their schedule come with their pages. */
-import { addWords } from '../../../i18n.ts'
+import { addTranslations } from '../../../i18n.ts'
 import en from '../i18n/panels.en.json'
 import zh from '../i18n/panels.zh.json'
 import './panels.css'
 
-addWords({ panels: zh }, { panels: en })
+addTranslations({ panels: zh }, { panels: en })
 
 export { useT } from '../../../i18n.ts'

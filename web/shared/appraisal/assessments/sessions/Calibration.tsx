@@ -2,10 +2,10 @@
 import { type ReactNode, useState } from 'react'
 import { bands } from '#contract/appraisal/assessments'
 import { calibrateMark, settleSession } from '#contract/appraisal/sessions'
-import { inPoints } from '#rules'
+import { formatPoints } from '#rules'
 import { timeOf } from '../../../dates.ts'
 import { newId } from '../../../device.ts'
-import { useSay, useT } from '../../../i18n.ts'
+import { useLocalize, useT } from '../../../i18n.ts'
 import { useAction } from '../../../query.ts'
 import { useSession } from '../../../session.tsx'
 import { MarkField, Refused } from './parts.tsx'
@@ -22,7 +22,7 @@ interface Props extends Pick<Seated, 'indicators' | 'panel'> {
 }
 
 export function Marks({ calibration: { lines, changes, reckoning }, indicators, panel, renderOwn, children }: Props) {
-  const [t, say] = [useT(), useSay()]
+  const [t, say] = [useT(), useLocalize()]
   const nameOf = (id: string) => panel.find(({ accountId }) => accountId === id)?.name
   const place = ({ accountId }: { accountId: string }) => panel.findIndex((expert) => expert.accountId === accountId)
   const called = (code: string) => `${code} ${indicators.find((each) => each.code === code)?.name ?? ''}`
@@ -32,7 +32,7 @@ export function Marks({ calibration: { lines, changes, reckoning }, indicators, 
       {lines.map((line) => (
         <section key={line.code} className="session-line" aria-label={called(line.code)}>
           <p className="apart">
-            <b>{called(line.code)}</b> <b>{inPoints(line.mean)}</b>
+            <b>{called(line.code)}</b> <b>{formatPoints(line.mean)}</b>
           </p>
           <ul className="session-marks">
             {line.marks
@@ -40,7 +40,7 @@ export function Marks({ calibration: { lines, changes, reckoning }, indicators, 
               .map(({ accountId, mark, standsOut }) => (
                 <li key={accountId} data-tone={standsOut ? 'late' : undefined}>
                   <small>{nameOf(accountId)}</small>
-                  <b>{inPoints(mark)}</b>
+                  <b>{formatPoints(mark)}</b>
                   {standsOut && <small>{t('sessions.open.far')}</small>}
                 </li>
               ))}
@@ -68,8 +68,8 @@ export function Marks({ calibration: { lines, changes, reckoning }, indicators, 
                   {t(from === to ? 'sessions.open.kept' : 'sessions.open.changed', {
                     name,
                     what: called(code),
-                    from: inPoints(from),
-                    to: inPoints(to),
+                    from: formatPoints(from),
+                    to: formatPoints(to),
                   })}
                   <small>{reason}</small>
                 </span>
@@ -80,7 +80,7 @@ export function Marks({ calibration: { lines, changes, reckoning }, indicators, 
       )}
       <p className="session-line">
         {reckoning.band && (
-          <b>{t('sessions.open.sofar', { total: inPoints(reckoning.total ?? 0), band: t(bands.words[reckoning.band]) })}</b>
+          <b>{t('sessions.open.sofar', { total: formatPoints(reckoning.total ?? 0), band: t(bands.words[reckoning.band]) })}</b>
         )}
         <small>
           {say(reckoning.sentence)} {t('sessions.open.notResult')}

@@ -3,7 +3,7 @@ import { type ReactNode, useState } from 'react'
 import type { Fact } from '#contract/appraisal/facts'
 import { drawSessionSample, getEvidence, getEvidencePicture, getEvidenceRecord, listEvidenceRows } from '#contract/appraisal/sessions'
 import { IndicatorLine } from '../assessed/Indicator.tsx'
-import { useSay, useT } from '../../../i18n.ts'
+import { useLocalize, useT } from '../../../i18n.ts'
 import { useAction, useOperation } from '../../../query.ts'
 import { useBytes } from '../../../core/rooms/useBytes.ts'
 import { Failed, Loading } from '../../../states.tsx'
@@ -95,7 +95,7 @@ export function Evidence({ params, session, code }: { params: At; session: Seate
 
 /** @param params of an expert, who may open the records */
 export function Drawn({ sample, params }: { sample: NonNullable<Seated['sample']>; params?: At }) {
-  const [t, say] = [useT(), useSay()]
+  const [t, say] = [useT(), useLocalize()]
   return (
     <section className="card" aria-label={t('sessions.sample.title')}>
       <h3>{t('sessions.sample.title')}</h3>

@@ -3,7 +3,7 @@ import { Suspense, useState } from 'react'
 import { useSearch } from 'wouter'
 import { getOwnSession } from '#contract/appraisal/sessions'
 import { showMoment } from '../../../dates.ts'
-import { useLanguage, useSay, useT } from '../../../i18n.ts'
+import { useLanguage, useLocalize, useT } from '../../../i18n.ts'
 import { useOperation } from '../../../query.ts'
 import { Room } from '../../../core/rooms/late.ts'
 import { RoomRecord } from '../../../core/rooms/RoomRecord.tsx'
@@ -16,7 +16,7 @@ import { type At, followMilliseconds, isLive } from './translations.ts'
 const seldomMilliseconds = 15_000
 
 export function OwnSession({ params }: { params: At }) {
-  const [t, say, language] = [useT(), useSay(), useLanguage()]
+  const [t, say, language] = [useT(), useLocalize(), useLanguage()]
   const [joins, setJoins] = useState(new URLSearchParams(useSearch()).get('join') === 'yes')
   const { data: session } = useOperation(getOwnSession, { params }, { refetchInterval: joins ? followMilliseconds : seldomMilliseconds })
   if (session === undefined) return null

@@ -2,8 +2,8 @@
 import { useState } from 'react'
 import type { BodyOf, Operation } from '#contract/operation'
 import { giveMarks } from '#contract/appraisal/sessions'
-import { inPoints, isExtreme } from '#rules'
-import { useSay, useT } from '../../../i18n.ts'
+import { formatPoints, isExtreme } from '#rules'
+import { useLocalize, useT } from '../../../i18n.ts'
 import { readTold } from '../../../offline/offline.ts'
 import { useAction } from '../../../query.ts'
 import { useSession } from '../../../session.tsx'
@@ -21,7 +21,7 @@ interface Props {
 
 /** What arrived later and was refused says why, until it is read. */
 export function RefusedLater({ operation, params }: { operation: Operation; params: At }) {
-  const [t, say] = [useT(), useSay()]
+  const [t, say] = [useT(), useLocalize()]
   return useActs(operation, params).refused.map(({ act, receipt: { problem } }) => (
     <p key={act.id} className="bad" role="alert">
       {problem && say(problem.title)}{' '}
@@ -55,7 +55,7 @@ export function Pad({ params, session, code: current, refetch }: Props) {
           const mark = (standing === 'AWAITED' ? onItsWay?.marks : whole)?.[code]
           return (
             <p key={code} className="apart">
-              <span>{`${code} ${name}`}</span> <b>{mark === undefined ? '–' : inPoints(mark)}</b>
+              <span>{`${code} ${name}`}</span> <b>{mark === undefined ? '–' : formatPoints(mark)}</b>
             </p>
           )
         })}
@@ -85,7 +85,7 @@ export function Pad({ params, session, code: current, refetch }: Props) {
         return (
           <div key={code} className="session-line" data-current={code === current ? '' : undefined}>
             <MarkField label={`${code} ${name}`} mark={mark ?? null} onChange={(to) => write({ marks: { [code]: to } })}>
-              <small>{level?.words ?? t('sessions.pad.weighs', { weight: inPoints(weight) })}</small>
+              <small>{level?.words ?? t('sessions.pad.weighs', { weight: formatPoints(weight) })}</small>
             </MarkField>
             {(needsReason || Boolean(reasons[code])) && (
               <label className="session-ask">

@@ -14,9 +14,9 @@ import { type At, followMilliseconds, type Seated } from './translations.ts'
 export function useSeated(params: At) {
   const { accountId } = useSession().me
   const name = `session ${params.sessionId}`
-  const asked = useOperation(getSeatedSession, { params }, { refetchInterval: followMilliseconds })
+  const request = useOperation(getSeatedSession, { params }, { refetchInterval: followMilliseconds })
   const [kept, setKept] = useState<Seated>()
-  const { data, error, failureCount } = asked
+  const { data, error, failureCount } = request
   const isGone = error?.code === 'NOT_FOUND' || error?.code === 'ASSESSMENT_CLOSED'
   const own = data && { ...data, heldSeconds: data.heldSeconds - (data.heldSeconds % 60), notes: data.notes.filter(({ isOwn }) => isOwn) }
   const toKeep = isGone ? '' : own && JSON.stringify({ ...own, calibration: null })
@@ -30,7 +30,7 @@ export function useSeated(params: At) {
     look().catch(() => {})
   }, [accountId, name, toKeep])
   const { reached } = useSync()
-  return { ...asked, data: isGone ? undefined : (data ?? (failureCount > 0 || !reached ? kept : undefined)) }
+  return { ...request, data: isGone ? undefined : (data ?? (failureCount > 0 || !reached ? kept : undefined)) }
 }
 
 /** What was done in this session without a line: still on its way, or refused when it arrived. */

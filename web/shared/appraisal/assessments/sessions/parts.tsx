@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from 'react'
 import { sessionStates } from '#contract/appraisal/assessments'
 import { sessionSteps, standings } from '#contract/appraisal/sessions'
-import { inPoints } from '#rules'
+import { formatPoints } from '#rules'
 import type { Problem } from '../../../client.ts'
 import { showMoment, timeOf } from '../../../dates.ts'
 import { useLanguage, useT } from '../../../i18n.ts'
@@ -123,7 +123,7 @@ export function MarkField({ label, mark, onChange, children }: MarkProps) {
           placeholder="0–100"
           required
           aria-invalid={isWrong}
-          value={typed ?? (mark === null ? '' : inPoints(mark))}
+          value={typed ?? (mark === null ? '' : formatPoints(mark))}
           onChange={({ target: { value } }) => {
             setTyped(value)
             onChange(markOf(value))

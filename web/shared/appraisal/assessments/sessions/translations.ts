@@ -1,12 +1,12 @@
 /** Words and styles of sessions come with their pages. */
 import type { z } from 'zod'
 import type { SeatedSession } from '#contract/appraisal/sessions'
-import { addWords } from '../../../i18n.ts'
+import { addTranslations } from '../../../i18n.ts'
 import en from '../i18n/sessions.en.json'
 import zh from '../i18n/sessions.zh.json'
 import './sessions.css'
 
-addWords({ sessions: zh }, { sessions: en })
+addTranslations({ sessions: zh }, { sessions: en })
 
 export type Seated = z.output<typeof SeatedSession>
 export type At = Record<'organisationId' | 'sessionId', string>

@@ -1,0 +1,89 @@
+/** The names that these exports had in earlier releases, for code outside this repository. */
+/** @deprecated Use `rateLimit`. */
+export { rateLimit as attempt } from './load/rateLimit.ts'
+/** @deprecated Use `domainError`. */
+export { domainError as cannot } from './runtime/errors.ts'
+/** @deprecated Use `afterCursor`. */
+export { afterCursor as comesAfter } from './db/pagination.ts'
+/** @deprecated Use `runJobBatch`. */
+export { runJobBatch as doPortion } from './events/jobs.ts'
+/** @deprecated Use `opaqueArray`. */
+export { opaqueArray as few } from './db/rows.ts'
+/** @deprecated Use `deleteFiles`. */
+export { deleteFiles as forgetFiles } from './files/files.ts'
+/** @deprecated Use `deleteNotifications`. */
+export { deleteNotifications as forgetNotices } from './notifications/notify.ts'
+/** @deprecated Use `RouteHandler`. */
+export type { RouteHandler as Handled } from './operations/handle.ts'
+/** @deprecated Use `uploadAudit`. */
+export { uploadAudit as handOver } from './audit/upload.ts'
+/** @deprecated Use `Contributors`. */
+export type { Contributors as Hands } from './operations/guards.ts'
+/** @deprecated Use `lockProjection`. */
+export { lockProjection as holdProjection } from './events/projections.ts'
+/** @deprecated Use `claimAnonymousFiles`. */
+export { claimAnonymousFiles as holdStrangersFiles } from './files/files.ts'
+/** @deprecated Use `App`. */
+export type { App as House } from './app.ts'
+/** @deprecated Use `AppOptions`. */
+export type { AppOptions as HouseOptions } from './app.ts'
+/** @deprecated Use `onBehalfOf`. */
+export { onBehalfOf as inNameOf } from './db/caller.ts'
+/** @deprecated Use `advisoryLock`. */
+export { advisoryLock as inTurn } from './db/advisoryLock.ts'
+/** @deprecated Use `isRateLimited`. */
+export { isRateLimited as isSpent } from './load/rateLimit.ts'
+/** @deprecated Use `FileOnDisk`. */
+export type { FileOnDisk as KeptFile } from './operations/ranges.ts'
+/** @deprecated Use `listApproved`. */
+export { listApproved as listAgreed } from './approvals.ts'
+/** @deprecated Use `listAccessLog`. */
+export { listAccessLog as listLooks } from './audit/audit.ts'
+/** @deprecated Use `listRowsWithOldKeys`. */
+export { listRowsWithOldKeys as listOld } from './events/keyRotation.ts'
+/** @deprecated Use `requireApproval`. */
+export { requireApproval as mustAgree } from './approvals.ts'
+/** @deprecated Use `assertState`. */
+export { assertState as mustBeAt } from './runtime/stateGuard.ts'
+/** @deprecated Use `requireRecentAuth`. */
+export { requireRecentAuth as mustBeFresh } from './operations/authorize.ts'
+/** @deprecated Use `assertOwnsFiles`. */
+export { assertOwnsFiles as mustOwnFiles } from './files/files.ts'
+/** @deprecated Use `createApp`. */
+export { createApp as openHouse } from './app.ts'
+/** @deprecated Use `assertNoTransaction`. */
+export { assertNoTransaction as outsideTransactions } from './db/transact.ts'
+/** @deprecated Use `TableDefinition`. */
+export type { TableDefinition as Placement } from './db/tables.ts'
+/** @deprecated Use `assertNoViolation`. */
+export { assertNoViolation as refuseMisfit } from './runtime/errors.ts'
+/** @deprecated Use `assertWithinRateLimit`. */
+export { assertWithinRateLimit as refuseSpent } from './load/rateLimit.ts'
+/** @deprecated Use `checkIdempotency`. */
+export { checkIdempotency as sentAgain } from './db/idempotency.ts'
+/** @deprecated Use `LocalizedText`. */
+export type { LocalizedText as Sentence } from './runtime/errors.ts'
+/** @deprecated Use `projectionStatus`. */
+export { projectionStatus as standingOf } from './events/projections.ts'
+/** @deprecated Use `anonymousOwner`. */
+export { anonymousOwner as strangers } from './files/files.ts'
+/** @deprecated Use `retractNotifications`. */
+export { retractNotifications as takeBack } from './notifications/notify.ts'
+/** @deprecated Use `notifyAll`. */
+export { notifyAll as tell } from './notifications/notify.ts'
+/** @deprecated Use `WorkerThread`. */
+export { WorkerThread as Thread } from './load/workerThread.ts'
+/** @deprecated Use `transactWithRetry`. */
+export { transactWithRetry as transactAgain } from './db/transact.ts'
+/** @deprecated Use `toDomainError`. */
+export { toDomainError as translate } from './http/errorResponse.ts'
+/** @deprecated Use `RunInTransaction`. */
+export type { RunInTransaction as Within } from './operations/handle.ts'
+/** @deprecated Use `WitnessEndpoint`. */
+export type { WitnessEndpoint as WitnessPlace } from './audit/witnessClient.ts'
+/** @deprecated Use `WitnessError`. */
+export { WitnessError as WitnessProblem } from './audit/witnessClient.ts'
+/** @deprecated Use `validationError`. */
+export { validationError as wrong } from './runtime/errors.ts'
+/** @deprecated Use `invalidCursor`. */
+export { invalidCursor as wrongCursor } from './runtime/errors.ts'
