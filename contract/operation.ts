@@ -23,8 +23,8 @@ export const sides = {
 export type Side = keyof typeof sides
 
 /**
- * `fresh`: a sensitive act. Whoever holds an open phone for a minute is not its owner, so the caller must have proved who they are in the last ten
- * minutes, by signing in or by `identity.prove`; otherwise PROOF_NEEDED. Source: TRUST.md, people and posts.
+ * `fresh` marks a sensitive operation. An unlocked phone may be in another person's hands, so the caller must have authenticated in
+ * the last ten minutes, by signing in or by `identity.prove`. Otherwise the request fails with PROOF_NEEDED.
  */
 export type Access =
   /** Anybody, signed in or not. */
@@ -41,8 +41,8 @@ export type Access =
       may: Permission
       within: string
       /**
-       * Who had a hand in it before and so may not take this step, in words the refusal uses (separation, TRUST.md). The platform keeps it:
-       * what answers the operation names those people, or the server does not start.
+       * Separation of duties: the earlier contributors who may not take this step, worded for the error message. The platform
+       * enforces it, and the server does not start unless the handler identifies those people.
        */
       notSameAs?: { zh: string; en: string }
       /** Of these roles only those named, in words the refusal uses; kept in the same way. */
@@ -83,7 +83,7 @@ export interface Operation<
   bodyLimit?: number
   /** `bytes` when the body is the file itself, not JSON; `form` when a standard has it form-encoded. */
   bodyType?: 'json' | 'bytes' | 'form'
-  /** What a refusal looks like, where a standard asks for another form than problem+json (`Handled.refusal`). */
+  /** The error format, where a standard requires one other than problem+json (`RouteHandler.refusal`). */
   refuses?: z.ZodType
   /** The answer is a stream of server-sent events, `returns` the data of each; resumed by `Last-Event-ID`. */
   stream?: true

@@ -1,6 +1,6 @@
 /**
- * Roles as data: a role is a list of permissions `verb:thing`. A post (岗位) is a role at an organisation for a time.
- * Rights never add up across posts: a request acts in exactly one. Source: domain.md §16 (roles), TRUST.md (people and posts).
+ * A role is a list of `verb:thing` permissions. A post (岗位) is a role at an organisation for a period.
+ * Each request acts in exactly one post, so permissions from different posts never combine.
  */
 import { vocabulary } from './vocabulary.ts'
 
@@ -164,7 +164,10 @@ export const roles = {
       'read:duty',
     ],
   },
-  /** 流入党员: takes part in the life of a host branch; votes, dues and review stay at home (domain.md §3.2). So does, at a committee, whoever has a seat in it. */
+  /**
+   * 流入党员: takes part in a host branch's activities; votes, dues and review stay with the home branch. The holder of a committee seat
+   * takes part in that committee in the same way.
+   */
   GUEST: { zh: '流入党员', en: 'Guest member', may: ['read:organisation', 'read:gathering', 'attend:gathering', 'confirm:gathering'] },
   /** 办事机构负责人: answers for what a government office or station says of itself, and who there answers for what. */
   AGENCY_HEAD: {

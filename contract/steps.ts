@@ -37,7 +37,7 @@ const holdsAny =
 const ahead = ['PLANNED', 'NOTIFIED', 'POSTPONED'] as const
 
 /**
- * The life of a gathering (domain.md §2.2).
+ * The lifecycle of a gathering.
  *
  * PLANNED       the secretary or recorder has set time, place and agenda; nobody has been told.
  * NOTIFIED      members have been told and may ask for leave.

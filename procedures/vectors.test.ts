@@ -1,4 +1,4 @@
-/** The licence clock of the domain reference, by the clock that cases run on: in Node, and in Chromium by `web/e2e/vectors.test.ts`. */
+/** Test vectors for licence deadlines, computed by the case clock. They run in Node, and in Chromium through `web/e2e/vectors.test.ts`. */
 import { expect, test } from 'vitest'
 import { count } from '#rules'
 import { dueAfter, timeOf } from './engine/clock.ts'

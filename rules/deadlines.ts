@@ -41,7 +41,7 @@ export function targetFrom(activistOn: string, at: string): Deadline {
   })
 }
 
-/** Last day of the probation, which runs from the admission meeting even when the approval comes months later (trap 5). */
+/** Last day of probation. Probation starts at the admission meeting, even if approval comes months later. */
 export function probationEnds(admittedOn: string, at: string): Deadline {
   const when = { on: admittedOn, at }
   const years = count('DEV-21', 'years', when)
@@ -65,7 +65,7 @@ export function probationExtendedUntil(admittedOn: string, at: string): { earlie
   return { earliest, latest, ...told }
 }
 
-/** First day on which a lost member's membership may be stopped: a decision, never automatic (trap 4). */
+/** First day on which membership may be suspended after lost contact. Suspension needs a decision and is never automatic. */
 export function suspensionFrom(lastContactOn: string, at: string): Deadline {
   const when = { on: lastContactOn, at }
   const months = count('MEM-LOST-SUSPEND', 'months', when)

@@ -1,4 +1,4 @@
-/** What a text that everybody may read must not hold. Source: domain.md §11.7, 个人信息保护法 Art.25. */
+/** Personal data that a public text must not contain. Source: 个人信息保护法 Art.25. */
 import type { LocalizedText } from './rule.ts'
 
 /** A full date so many years ago is taken for a birthday: whoever is named in a notice is at least as old. */

@@ -1,6 +1,6 @@
 /**
- * 公民身份号码: shape, date and check character. A right number proves nothing about a person, and nothing is derived from it:
- * the region may be a historical one (trap 23). Source: GB 11643-1999, check by ISO 7064 MOD 11-2.
+ * Validates the format, date and check character of a 公民身份号码. A valid number does not prove identity. Nothing is derived from it,
+ * because its region code may be obsolete. Source: GB 11643-1999, check by ISO 7064 MOD 11-2.
  */
 import { isDay } from './dates.ts'
 import type { LocalizedText } from './rule.ts'

@@ -1,5 +1,5 @@
 /**
- * The vectors of the domain reference, for every runtime the rules run in: Node by vitest, a real Chromium by `web/e2e/vectors.test.ts`,
+ * Test vectors for every runtime the rules run in: Node by vitest, a real Chromium by `web/e2e/vectors.test.ts`,
  * which bundles this very file. It asks for nothing but `test`, `test.each` and `toEqual`.
  */
 import { expect, test } from 'vitest'

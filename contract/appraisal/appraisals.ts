@@ -1,6 +1,6 @@
 /**
- * 述职评议: the secretaries of the units report, each hears a comment, and those who listen vote in secret 民主测评. One for an assessment.
- * Source: 党委（党组）书记抓基层党建工作述职评议考核办法（试行）; domain.md §6.
+ * 述职评议: unit secretaries report and receive comments, then the audience votes by secret ballot (民主测评). One per assessment.
+ * Source: 党委（党组）书记抓基层党建工作述职评议考核办法（试行）.
  */
 import { z } from 'zod'
 import { assessing, bands } from './assessments.ts'

@@ -44,7 +44,7 @@ const Held = z.object({
   heldSeconds: z.int(),
 })
 
-/** `rows` are the first of `among` gatherings, ordered by id and shuffled by `Dice` with this seed. */
+/** `rows` are the first of `among` gatherings, ordered by id and shuffled by `SeededRandom` with this seed. */
 export const Sample = z.object({ seed: z.string(), among: z.int(), rows: z.array(FactRow.required()) })
 
 /** While it is held: the first `readingMinutes` are for reading, and `item` is the indicator that is being discussed. */

@@ -1,4 +1,4 @@
-/** 办件: what somebody asks for and how it is answered, whatever the procedure (PROCEDURES.md §1). */
+/** Cases (办件): requests and their handling, common to all procedures. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Day, Id, idParams, line, Moment, Month, page, PageQuery, Sentence, Version } from '../schemas.ts'

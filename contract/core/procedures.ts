@@ -1,4 +1,4 @@
-/** What can be applied for, and how each is done: the definitions as people and phones read them (PROCEDURES.md §1). */
+/** Procedure definitions as clients read them: the available applications and their steps. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Sentence } from '../schemas.ts'

@@ -1,4 +1,4 @@
-/** 办事机构: who answers for a matter in a place, from the village station up to the province (domain.md §4.1). */
+/** Agencies (办事机构): the office responsible for a matter in an area, from the village station up to the province. */
 import { z } from 'zod'
 import { areaLevels } from './areas.ts'
 import { operation } from '../operation.ts'
@@ -6,7 +6,7 @@ import { agencyKinds } from '../roles.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Done, Id, idParams, line } from '../schemas.ts'
 
-/** Fields of government that residents have to do with. `ANY`: whatever nobody else answers for. Source: domain.md §4.1, 国发〔2022〕5号. */
+/** Fields of government service. `ANY` covers matters that have no other responsible agency. Source: 国发〔2022〕5号. */
 export const matters = vocabulary({
   ANY: { zh: '其他事、不清楚找谁', en: 'Anything else, or not sure' },
   CIVIL_AFFAIRS: { zh: '低保、救助、养老、婚姻', en: 'Allowances, relief, old age, marriage' },

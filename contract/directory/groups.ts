@@ -1,4 +1,4 @@
-/** 党小组: a branch sets up its groups itself, without its superior (domain.md §1.1). */
+/** Party groups (党小组). A branch creates its groups without approval from its superior. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Id, idParams, line, Sentence } from '../schemas.ts'

@@ -1,4 +1,4 @@
-/** Members: the 16 national items, four independent status axes, one home branch at any instant (domain.md §1.3). */
+/** Members: the 16 national data items, four independent status axes, and one home branch at a time. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
@@ -81,7 +81,7 @@ export const MemberRow = z.object({
   monthOnlyDates: z.array(z.enum(memberDates)).optional(),
   phoneMasked: z.string(),
   seats: z.array(z.string()),
-  /** Counts in the denominator of a vote today (rights table, domain.md §1.3.3). */
+  /** Counts in the denominator of a vote today: a full member whose membership and rights are not suspended. */
   counts: z.boolean(),
 })
 

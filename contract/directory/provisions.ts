@@ -1,4 +1,4 @@
-/** Rules as they read here, and what a province, prefecture or county lays down where a rule leaves room (domain.md: rules are data). */
+/** The rules in force in an area, and the values that a province, prefecture or county sets for configurable rules. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { readers } from './organisations.ts'

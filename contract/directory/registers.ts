@@ -1,4 +1,4 @@
-/** 名册: what exists rather than happens — rooms, teachers, equipment (PROCEDURES.md §2). Which there are, and what they ask, stands in procedures/registers. */
+/** Registers (名册): lists of resources such as rooms, teachers and equipment. They are defined in procedures/registers. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Field } from '../core/procedures.ts'

@@ -1,4 +1,4 @@
-/** 干部人事档案: finding files, their archive of papers, the three ages, and the 干部任免审批表. Intranet only. Source: domain.md §8.1. */
+/** Cadre files (干部人事档案): search, archived documents, the three ages (年龄, 工龄, 党龄) and the 干部任免审批表. Intranet only. */
 import { z } from 'zod'
 import { Cadre, deciding, ForPurpose, keeping, ofCadre, reading } from './cadres.ts'
 import { operation } from '../operation.ts'

@@ -1,4 +1,4 @@
-/** The words of personnel work, which contract and definitions share. Intranet only. Source: domain.md §8. */
+/** Personnel vocabulary shared by the contract and the procedure definitions. Intranet only. */
 import { vocabulary } from '../vocabulary.ts'
 
 /** 职务层次, from the highest down. Source: 公务员法 18. */

@@ -1,4 +1,7 @@
-/** 发展党员: where each person stands on the 25 steps, and what goes with them. The steps themselves are taken as in any case (../core/cases.ts). Source: domain.md §1.5. */
+/**
+ * Admission (发展党员): each applicant's progress through the 25 steps, and related records. Steps are taken with the ordinary case
+ * operations (../core/cases.ts). Source: 发展党员工作细则 (2014).
+ */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { Field } from '../core/procedures.ts'

@@ -1,4 +1,4 @@
-/** The roster in the form of the national member system: out as Excel, in from Excel, and compared with it (domain.md §1.3.1, REQ-08). */
+/** Excel export, import and comparison of the roster in the format of the national member system. */
 import { z } from 'zod'
 import { listMembers, putMember, revealIdentity } from '../directory/members.ts'
 import { operation } from '../operation.ts'

@@ -1,4 +1,4 @@
-/** Who is there: the roll, signing in, leave, answers to the notice, and what members on the way say (domain.md §2.2). */
+/** Attendance: the roll, sign-ins, leave, replies to the notice, and messages from members on patrol. */
 import { z } from 'zod'
 import { attendanceStates, Contribution, Gathering, gatheringAttenders, gatheringPath, gatheringWriters, leaveReasons } from './meetings.ts'
 import { operation } from '../operation.ts'

@@ -1,4 +1,4 @@
-/** Duties: what the rules ask of an organisation in a period, computed from what is on record, each with its article (domain.md §2.4). */
+/** Duties: an organisation's obligations in a period, computed from its records. Each cites its article. */
 import { z } from 'zod'
 import { gatheringWriters, segmentKinds } from './meetings.ts'
 import { operation } from '../operation.ts'

@@ -1,4 +1,4 @@
-/** 流动党员: registered out, reported in at a host, assigned, moved, returned; seen alike by member, home and host (domain.md §3). */
+/** Floating members (流动党员): departure, arrival at a host, assignment, moves and return. Member, home and host share one record. */
 import { z } from 'zod'
 import { floatActions, floatStates, lookingFor } from '#rules'
 import { operation } from '../operation.ts'

@@ -1,4 +1,4 @@
-/** Gatherings: 三会一课, 主题党日, 组织生活会 — planned, notified, held, recorded, confirmed by a second person, archived (domain.md §2). */
+/** Gatherings (三会一课, 主题党日, 组织生活会): planned, announced, held, recorded, confirmed by a second person, and archived. */
 import { z } from 'zod'
 import {
   attendanceStates,
@@ -62,7 +62,7 @@ export const ResolutionInput = z.strictObject({
   agree: z.int().min(0).max(100000),
   against: z.int().min(0).max(100000),
   abstain: z.int().min(0).max(100000),
-  /** Written opinions of absent full members, counted for admissions only (domain.md §14 trap 2). */
+  /** Written opinions of absent full members. They count in admission votes only. */
   writtenOpinions: z.int().min(0).max(100000).default(0),
   papers: BallotPapers.nullable().default(null),
 })

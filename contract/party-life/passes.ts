@@ -1,4 +1,4 @@
-/** 流动党员电子活动证: issued by the home committee, bound to a phone or printed, checked at the door without a network (domain.md §3.2). */
+/** Activity passes (流动党员电子活动证): issued by the home committee, bound to a phone or printed, and verified offline. */
 import { z } from 'zod'
 import { floatingReaders, floatingWriters } from './floating.ts'
 import { gatheringWriters } from './meetings.ts'

@@ -1,6 +1,6 @@
 /**
- * Plans: the branch's year (domain.md §2.3–2.4). Fixed days as series, the market days of the town, and theme-day kits from the
- * committees above. What is to be arranged is computed by `#rules`, on the phone too, and accepted as ordinary gatherings.
+ * A branch's annual plan: recurring days, the town's market days, and theme-day kits from superior committees. `#rules` computes
+ * suggestions, also on the phone. Accepted suggestions become ordinary gatherings.
  */
 import { z } from 'zod'
 import { AgendaItem, gatheringModes, segmentKinds } from './meetings.ts'

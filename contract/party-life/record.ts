@@ -1,4 +1,4 @@
-/** The record of a gathering: written, signed, checked, confirmed by a second person, archived; afterwards only amended in sight (domain.md §2). */
+/** The record of a gathering: written, signed, checked, confirmed by a second person, and archived. Later changes are visible amendments. */
 import { z } from 'zod'
 import { AgendaItem, Gathering, gatheringAttenders, gatheringPath, gatheringWriters, ResolutionInput, Speech } from './meetings.ts'
 import { operation } from '../operation.ts'

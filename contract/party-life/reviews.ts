@@ -1,6 +1,6 @@
 /**
- * 组织生活会 and 民主评议党员 of a branch for a year (domain.md §1.7). A single ballot is read by nobody; papers about one person are opened
- * one at a time, with a purpose on record.
+ * A branch's annual 组织生活会 and 民主评议党员. Individual ballots cannot be read. Documents about a person are opened one at a time, and the
+ * purpose is logged.
  */
 import { z } from 'zod'
 import { segmentKinds } from './meetings.ts'

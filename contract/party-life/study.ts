@@ -1,6 +1,6 @@
 /**
- * Study 学习: packs a committee publishes, collective study inside gatherings, what each member has learned together with others, and
- * questions to the branch (domain.md §1.7). Who opened what, and for how long, is neither asked nor kept anywhere.
+ * Study (学习): packs published by committees, collective study in gatherings, each member's study ledger, and questions to the
+ * branch. Individual reading and reading time are not tracked.
  */
 import { z } from 'zod'
 import { gatheringAttenders, gatheringReaders, gatheringWriters, segmentKinds } from './meetings.ts'

@@ -1,4 +1,4 @@
-/** What needs a second person: posts with reach, organisations that end, large exports (TRUST.md, sensitive acts). */
+/** Actions that need a second person's approval: granting privileged posts, dissolving organisations, and large exports. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'

@@ -108,7 +108,7 @@ export const getEntry = operation({
   fails: ['NOT_FOUND'],
 })
 
-/** Rows in one file. More is a matter for two people (TRUST.md), so a shorter time is asked for. */
+/** Maximum rows per file. A larger export would need a second person's approval, so the caller must choose a shorter period. */
 export const mostExported = 1000
 
 /** Answers with an Excel workbook of what the same filters list. */

@@ -1,4 +1,4 @@
-/** Accounts, posts, sessions: who is asking, and in which post (TRUST.md, people and posts). */
+/** Accounts, posts and sessions: the caller's identity and the one post in which a request acts. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { roleNames } from '../roles.ts'

@@ -223,7 +223,7 @@ export const caseMeasures = {
   },
 } satisfies Record<string, Viewed>
 
-/** What is counted of residents' reports; `listReports` opens it. Source: domain.md §9. */
+/** Measures of residents' reports. `listReports` lists the reports behind them. */
 export const reportMeasures = {
   open: {
     words: { zh: '在办', en: 'In hand' },

@@ -1,4 +1,4 @@
-/** Papers: what a branch files, prints and carries away — A4 papers, ledgers, the year in one file, calendars (domain.md §2.2, §14). */
+/** Documents that a branch files, prints or exports: A4 papers, ledgers, the annual archive and calendars. */
 import { z } from 'zod'
 import { dutyReaders } from '../party-life/duties.ts'
 import { gatheringReaders, gatheringWriters } from '../party-life/meetings.ts'

@@ -1,4 +1,4 @@
-/** 岗位: given by the security administrator, ended by whoever looks after the place (TRUST.md, people and posts). */
+/** Posts (岗位): granted by the security administrator, and ended by a person responsible for the organisation. */
 import { z } from 'zod'
 import { Phone, Post } from './identity.ts'
 import { operation } from '../operation.ts'

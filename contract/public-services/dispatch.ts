@@ -6,7 +6,7 @@ import { ReportSpot, ReportStory, sources } from './reports.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { AreaCode, Day, Done, Id, idParams, line, Moment, Month, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
 
-/** What is counted of the reports of a month; each is also a view of the list. Source: domain.md §5.3. */
+/** Monthly counts of reports. Each is also a view of the report list. */
 export const reportCounts = vocabulary({
   received: { zh: '收到', en: 'Received' },
   excluded: { zh: '不计入：重复、撤回、不予受理、转别处', en: 'Left out: duplicate, withdrawn, not accepted, elsewhere' },

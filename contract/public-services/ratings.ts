@@ -1,4 +1,4 @@
-/** 好差评: whoever was served says how it was, once and only if they like; offices read sums. Source: 国办发〔2019〕51号, domain.md §4.6. */
+/** Ratings (好差评): the person served may rate the service once. Offices see totals. Source: 国办发〔2019〕51号. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'

@@ -1,4 +1,4 @@
-/** What people did not spend on trips to the county town: an estimate 估算 that shows its parameters and opens into its cases. Never a target. Source: domain.md §4.7. */
+/** Estimated savings (估算) on trips to the county town, with the parameters and cases behind the estimate. Never used as a target. */
 import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { atOffice, PlaceAndMonth, Trail } from './ratings.ts'

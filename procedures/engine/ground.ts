@@ -49,7 +49,7 @@ export const groundAsText = (value: unknown): string =>
         .map((spot) => spot.join(', '))
         .join('; ')
 
-/** The other way, with any of the usual separators. What cannot be read stays as it is, so that `amiss` says so. */
+/** Parses a spot or outline with any of the usual separators. Invalid text is returned unchanged for `findViolation` to report. */
 export function groundIn(type: 'spot' | 'outline', text: string): Spot | Outline | string {
   const numbers = text
     .normalize('NFKC')

@@ -1,4 +1,4 @@
-/** In which people teach and films speak in Yunnan, by BCP 47. Source: domain.md §7.1; of Wa and Dai the most spoken variety. */
+/** Languages of lessons and films in Yunnan, as BCP 47 tags. Wa and Dai use the tag of their most spoken variety. */
 export const languages = {
   zh: { zh: '汉语', en: 'Chinese' },
   ii: { zh: '彝语', en: 'Yi' },

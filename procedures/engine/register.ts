@@ -1,4 +1,4 @@
-/** A register 名册 as data: what exists rather than happens, such as rooms and teachers. It asks the questions of forms (PROCEDURES.md §2). */
+/** The definition of a register (名册): a list of resources such as rooms or teachers. It uses the same fields as forms. */
 import type { LocalizedText } from '#rules'
 import type { Condition, Form } from './procedure.ts'
 

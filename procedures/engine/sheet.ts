@@ -58,7 +58,7 @@ export function dayIn(text: string): string {
 /** How people say that something has no last day. */
 export const noEnd = /^(|长期|长期有效|长期使用|永久|不限|无|[-—/]+)$/
 
-/** What a cell says as an answer. What cannot be read stays as it is, so that `amiss` says so. */
+/** Parses a cell as an answer. Invalid text is returned unchanged for `findViolation` to report. */
 export function answerIn({ type, telephone, options = {} }: Field<CompiledCondition>, text: string): unknown {
   if (type === 'day') return dayIn(text)
   if (telephone === true)

@@ -89,7 +89,7 @@ export const admissionForms = {
   },
   confirmation: { targetOn: day('党委哪天同意备案的？', 'When did the committee agree?'), opinion },
   introducers: { introducer: member('第一介绍人', 'First introducer'), secondIntroducer: member('第二介绍人', 'Second introducer') },
-  // What was found about the person and their relatives stays on paper (domain: 政审 is for the intranet).
+  // Vetting (政审) findings about the applicant and their relatives stay on paper: the extranet must not store them.
   vetting: {
     vettedOn: day('政治审查哪天作出合格结论？', 'When was the vetting concluded?'),
     vettedBy: {

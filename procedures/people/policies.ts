@@ -1,6 +1,6 @@
 /**
- * What the holder of a talent card may claim, and why. Every policy here is an EXAMPLE: that such cards carry services is common knowledge (domain.md §8.3),
- * but no document was at hand for what they are or who gets them. An office puts its own here, each with its `source`.
+ * Services that the holder of a talent card may claim, and their conditions. Every policy here is an EXAMPLE: no official document
+ * on the services or eligibility was available. An office replaces them with its own, each with its `source`.
  */
 import { addMonths, dated, type LocalizedText } from '#rules'
 import { say, type TimeRule } from '../engine/procedure.ts'

@@ -1,6 +1,6 @@
 /**
- * 兴滇英才支持计划: applied for by the person, recommended where they work, checked by county and prefecture, judged on the intranet, shown to everybody, awarded,
- * and followed each year until the support ends. What experts think of anybody stands nowhere here: it belongs on the intranet (domain.md §8.3, §11.7).
+ * 兴滇英才支持计划: application, employer's recommendation, county and prefecture checks, expert review, public notice, award, and annual
+ * follow-up until the support ends. The expert review and its opinions stay on the intranet.
  */
 import { nationalDefault } from '#rules'
 import { timeOf } from '../engine/clock.ts'

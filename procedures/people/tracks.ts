@@ -1,4 +1,4 @@
-/** The tracks 专项 of 兴滇英才支持计划: ten for people in three levels, one for teams. Source: 实施办法 (云党人才〔2022〕1号), domain.md §8.3. */
+/** The tracks (专项) of 兴滇英才支持计划: ten for individuals in three levels, and one for teams. Source: 实施办法 (云党人才〔2022〕1号). */
 import type { LocalizedText } from '#rules'
 import { say } from '../engine/procedure.ts'
 

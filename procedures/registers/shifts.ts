@@ -1,7 +1,7 @@
 import { register } from '../engine/register.ts'
 import { telephone } from './telephone.ts'
 
-/** 值班表 (domain.md §9). Nobody is counted or compared: who has had many nights reads it here like everybody else. */
+/** Duty roster (值班表). Shifts are listed, but not totalled or compared per person. */
 export const shifts = register({
   code: 'shifts',
   words: { zh: '值班表', en: 'Duty roster' },

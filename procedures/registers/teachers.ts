@@ -1,7 +1,7 @@
 import { languages } from '../engine/languages.ts'
 import { register } from '../engine/register.ts'
 
-/** 聘任制、动态管理 (domain.md §7.2). No marks and no comparison: what is said of a lesson stays with its class. */
+/** Teachers serve by appointment (聘任制、动态管理). They are not scored or compared; feedback on a lesson stays with its class. */
 export const teachers = register({
   code: 'teachers',
   words: { zh: '师资', en: 'Teachers' },

@@ -1,4 +1,4 @@
-/** 差评整改: a bad review is looked into, put right and answered, by somebody who had no hand in the rated case. Source: 国办发〔2019〕51号, domain.md §4.6. */
+/** 差评整改: a person not involved in the rated case investigates a bad review, fixes the problem and replies. Source: 国办发〔2019〕51号. */
 import { ratingLevels, ratingReasons } from '#contract/public-services/ratings'
 import { procedure } from '../engine/procedure.ts'
 

@@ -1,6 +1,6 @@
 /**
- * A service item 政务服务事项 as data: what it is, what it rests on, what is asked and how long it takes. It holds no states and no steps: those are the same for
- * all items (service.ts). Source: GB/T 39554.2-2020, domain.md §4.2.
+ * The definition of a service item (政务服务事项): description, legal basis, requirements and time limits. States and steps are the same
+ * for all items and are in service.ts. Source: GB/T 39554.2-2020.
  */
 import type { matters } from '#contract/directory/agencies'
 import { vocabulary } from '#contract/vocabulary'

@@ -1,4 +1,4 @@
-/** What is unlawful or unworkable in a service item, before anybody is sent to fetch a paper for it. Source: 行政许可法 16, 31, 58; 国务院令716号 7; domain.md §4.2. */
+/** Finds unlawful or unworkable requirements in a service item. Source: 行政许可法 16, 31, 58; 国务院令716号 7. */
 import type { LocalizedText } from '#rules'
 import { say } from '../engine/procedure.ts'
 import { categories } from './catalogue/categories.ts'

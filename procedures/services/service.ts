@@ -1,4 +1,4 @@
-/** The procedure of a service item: the same life for all, with the item's own form, offices and limits. Source: 行政许可法 32–45, domain.md §4.3. */
+/** The procedure of a service item: a shared lifecycle with the item's own form, offices and time limits. Source: 行政许可法 32–45. */
 import { type Form, type Procedure, say, type State, type Step } from '../engine/procedure.ts'
 import { applicationForm, cited, orInfant, promiseToBring, reception } from './application.ts'
 import { type Item, procedureCodeOf, specialLinks } from './item.ts'

@@ -1,4 +1,4 @@
-/** Who attends, who counts in the denominator of a vote, who votes, who can be elected (domain: rights table). */
+/** A member's rights to attend, count in the denominator of a vote, vote and be elected. */
 import { said } from '../cite.ts'
 import { nationalDefault, type CitedVerdict, type LocalizedText } from '../rule.ts'
 
@@ -19,7 +19,7 @@ export interface Rights extends CitedVerdict {
   canBeElected: boolean
 }
 
-/** At the home branch, or as a guest of the branch that hosts a floating member, who counts only at home (trap 3). */
+/** At the home branch, or as a guest of a host branch. A floating member counts only at home. */
 export function rightsOf(standing: Standing, where: 'HOME' | 'HOST'): Rights {
   const say = (attends: boolean, has: boolean, sentence: LocalizedText): Rights => ({
     attends,

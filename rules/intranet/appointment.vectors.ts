@@ -1,7 +1,7 @@
 /** Appointments, worked out by hand from 公务员法 Art.43, 64, 74, 75 and 干部任用条例. The door of the intranet's tests alone: no page of the extranet has them. */
 import type { Finding, Holder, Seat } from './moves.ts'
 
-/** Members; two thirds of them, rounded up; more than half of them. The sizes of the domain reference, and those of standing committees. */
+/** Members; two thirds of them, rounded up; more than half of them. Includes the sizes of standing committees. */
 export const quorums = [
   [3, 2, 2],
   [5, 4, 3],

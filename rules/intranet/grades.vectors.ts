@@ -14,7 +14,7 @@ export const careerOf = (held: string, years: string, heldUntil?: string): Caree
 export const askedOn = '2027-03-01'
 
 export const promotions: readonly (readonly [held: string, years: string, to: Grade | null, from: string | null, heldUntil?: string])[] = [
-  // The table of the domain reference, 8.2: each grade, and each office that stands for one.
+  // Each grade, and each office that is equivalent to a grade.
   ['CLERK_2 2022-03-10', 'CCCCC', 'CLERK_1', '2024-03-10'],
   ['CLERK_1 2022-03-10', 'CCCCC', 'PRINCIPAL_4', '2024-03-10'],
   ['PRINCIPAL_4 2022-03-10', 'CCCCC', 'PRINCIPAL_3', '2024-03-10'],
@@ -70,7 +70,7 @@ export const promotions: readonly (readonly [held: string, years: string, to: Gr
   ['CLERK_1 2022-03-10', 'CCCCC', 'PRINCIPAL_4', '2024-03-10', '2024-03-09'],
 ]
 
-/** The most of each line, from the top. Of 100 positions they are the shares of the domain reference. */
+/** The cap of each line, from the top. With 100 positions, the caps equal the percentages. */
 export const quotas: readonly (readonly [Tier, positions: number, most: number[]])[] = [
   ['COUNTY', 100, [2, 10, 4, 60, 30]],
   ['PREFECTURE', 100, [20, 8, 4, 60, 30]],

@@ -1,4 +1,4 @@
-/** Blind review of an application: what a reviewer must not read, and who must not be one. Source: domain.md §8.3. */
+/** Blind review of an application: details hidden from reviewers, and conflicts of interest. */
 import type { LocalizedText } from '../rule.ts'
 
 /** What is on record of an applicant. */

@@ -5,7 +5,7 @@ import { byStrokes } from './strokes.ts'
 
 const when = { on: '2026-03-10', at: '532530' }
 
-/** domain.md §17: four fifths to elect, half to meet, more than half to pass and to be there for an admission. */
+/** Quorums: four fifths for an election and half for a meeting. Passing a motion or holding an admission meeting needs more than half. */
 export const quorums: [withVote: number, elect: number, meet: number, pass: number][] = [
   [3, 3, 2, 2],
   [5, 4, 3, 3],
@@ -16,7 +16,7 @@ export const quorums: [withVote: number, elect: number, meet: number, pass: numb
   [50, 40, 25, 26],
 ]
 
-/** domain.md §17: a fifth more, rounded up. */
+/** Candidates exceed seats by one fifth, rounded up. Source: 基层组织选举工作条例. */
 export const surpluses: [seats: number, candidates: number][] = [
   [3, 4],
   [5, 6],

@@ -11,13 +11,13 @@ const firstDays = {
 
 /** What is decided, the day its time runs from, and the first day on which it can be. */
 export const standingVectors: readonly (readonly [what: keyof typeof firstDays, since: string, first: string])[] = [
-  // Six months; the first is that of the domain reference.
+  // Six months.
   ['SUSPENDED_LOST', '2026-01-15', '2026-07-15'],
   ['SUSPENDED_LOST', '2026-08-31', '2027-02-28'],
   ['SUSPENDED_LOST', '2027-08-31', '2028-02-29'],
   ['SUSPENDED_LOST', '2026-12-31', '2027-06-30'],
   ['SUSPENDED_LOST', '2028-02-29', '2028-08-29'],
-  // Two years from the decision; the first is that of the domain reference.
+  // Two years from the decision.
   ['REMOVED_LOST', '2026-08-01', '2028-08-01'],
   ['REMOVED_LOST', '2028-02-29', '2030-02-28'],
   ['REMOVED_LOST', '2026-02-28', '2028-02-28'],

@@ -1,6 +1,6 @@
 /**
- * 姓氏笔画: the order of names on a ballot (ELEC-ORDER, trap 22). The collation `zh-u-co-stroke` will not do: it goes by radicals and by other forms of the
- * characters, and puts 王 after 文 and 邓 after 白. It only places a character that the table lacks.
+ * Stroke order (姓氏笔画) of names on a ballot (ELEC-ORDER). The `zh-u-co-stroke` collation uses radicals and other character forms, so
+ * it wrongly puts 王 after 文 and 邓 after 白. It is only the fallback for characters missing from the table.
  */
 import strokes from './strokes.json' with { type: 'json' }
 

@@ -1,5 +1,5 @@
 /**
- * 流动党员: the life of a registration as a table of steps (domain.md §3). All that is done with it is one of them.
+ * The lifecycle of a floating member's (流动党员) registration. Every action on a registration is a step in this table.
  *
  * REGISTERED_OUT 已登记    the branch knows where the member goes and who keeps contact; no pass yet.
  * PASS_ISSUED    已发证    the home committee has issued the pass; the member has not reported at a host.

@@ -1,6 +1,7 @@
 /**
- * 流动党员: what is advised at departure, how somebody is looked for, when people come home (domain.md §3). The home keeps membership, dues, votes and
- * disposal; the host the daily life. Where a registration stands is in floatSteps.ts, what runs out in floatClocks.ts, what counts at home in floatCredits.ts.
+ * Floating members (流动党员): advice at departure, tracing after lost contact, and times of return. The home branch keeps membership,
+ * dues, votes and sanctions; the host runs daily activities. See floatSteps.ts for states, floatClocks.ts for deadlines, and
+ * floatCredits.ts for the activities that count at home.
  */
 import { said } from '../cite.ts'
 import { addMonths, addDays } from '../dates.ts'

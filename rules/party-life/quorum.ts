@@ -1,6 +1,6 @@
 /**
- * Four different tests, never one (domain: modelling traps 1, 2 and 20). `eligible` is always 应到会有表决权: full members whose rights are
- * not suspended; never the roster, never those on probation. Whole numbers only.
+ * Four distinct quorum and majority tests, in integer arithmetic. `eligible` is always 应到会有表决权: full members whose rights are not
+ * suspended. It is not the roster size, and it excludes probationary members.
  */
 import { fractionOf, inSigns, inWords, leastOf } from '../arithmetic.ts'
 import { said as withSource } from '../cite.ts'

@@ -40,7 +40,7 @@ export interface Cast {
   agree: number
   against: number
   abstain: number
-  /** Of absent full members, handed in before an admission (trap 2). */
+  /** Written opinions that absent full members submit before an admission vote. */
   writtenOpinions: number
   papers: Papers | null
 }

@@ -1,6 +1,6 @@
 /**
- * 学时 of a member in a year. Only collective study and training that somebody else has confirmed count; what one reads alone is one's own
- * and is counted nowhere (domain.md §14 trap 31). The year is the calendar year, nothing is carried over.
+ * A member's study hours (学时) in a calendar year. Only collective study and training confirmed by another person count; private
+ * reading does not. Hours do not carry over.
  */
 import { said } from '../cite.ts'
 import { daysFrom } from '../dates.ts'

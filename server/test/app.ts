@@ -85,11 +85,11 @@ export interface TestApp {
 }
 
 /**
- * Opens the whole house (all modules, demo off, every answer checked against its schema) over an empty database with a
- * small tree; nothing runs in the background unless `house.startWorker()` is called.
+ * Creates the whole app (all modules, demo off, every response checked against its schema) over an empty database with a
+ * small tree; nothing runs in the background unless `app.startWorker()` is called.
  * @param tree organisations to plant, superiors first; default `smallTree`: 省委 › 甲县委 › 甲镇党委 › 甲村党支部, 乙村党支部 and
  * 省委 › 乙县委 › 乙镇党委 › 丙村党支部
- * @param options other gateways, proxies or sizes than a test house has; `spoilt`: the tests write into the tables themselves, so nothing need add up
+ * @param options other gateways, proxies or sizes than the defaults; `spoilt`: the tests write into the tables themselves, so nothing need add up
  */
 export async function createTestApp(
   tree: readonly TestOrganisation[] = smallTree,

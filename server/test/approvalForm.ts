@@ -4,7 +4,7 @@ import type { ApprovalForm } from '#modules/intranet/cadres'
 
 export const watermark = '杨丽华 金平县委组织部 2026-03-02 09:30 第12号'
 
-/** domain.md §8.1, in its order. */
+/** The fields of the 干部任免审批表, in order. */
 export const fieldsInOrder = (
   '姓名 性别 出生年月（岁） 民族 籍贯 出生地 入党时间 参加工作时间 健康状况 专业技术职务 熟悉专业有何专长 学历学位 全日制教育 毕业院校系及专业 在职教育 毕业院校系及专业 ' +
   '现任职务 拟任职务 拟免职务 简历 奖惩情况 年度考核结果 任免理由 家庭主要成员及重要社会关系 称谓 姓名 年龄 政治面貌 工作单位及职务 呈报单位 审批机关意见 行政机关任免意见 填表人'

@@ -1,4 +1,4 @@
-/** The shape of the house (ARCHITECTURE.md, the house): doors, direction, no rings, no word of the field in the platform. */
+/** Checks entry points, dependency direction, import cycles, and that the platform uses no domain terms. See docs/architecture.md. */
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

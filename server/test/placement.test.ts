@@ -1,5 +1,5 @@
 /**
- * Where tables live and what walls them (ARCHITECTURE.md, one machine, then many), read from the catalogue of a migrated database and
+ * The placement and row-level security of tables, read from the catalogue of a migrated database and
  * compared with what the modules declare in tables.ts.
  *
  * Seen to fail: a table without a declaration and one declared twice; `county` taken out of a unique index; a foreign key on `id` alone;

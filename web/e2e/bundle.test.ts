@@ -1,6 +1,6 @@
 /**
- * The phone app is small: all script and style of a first visit, sign-in and home, is at most 200 KB compressed (ARCHITECTURE: numbers that must hold).
- * Measured as it is fetched, so that a page that loads too much at once shows. Seen to fail with the limit set to 20 KB.
+ * The scripts and styles of a first visit to the phone app (sign-in and home) total at most 200 KB compressed. The test measures
+ * actual requests, so it catches a page that loads too much at once. It was seen to fail with a limit of 20 KB.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -21,7 +21,7 @@ type Kept =
 
 const nameOf = (what: Kept) => `yigongli.${what}`
 
-/** A terminal for everybody (mobile/kiosk): it keeps these only as long as the page is open, and begins with large text. */
+/** A public kiosk (web/mobile/public-services/services/kiosk) keeps these values only while the page is open, and starts with large text. */
 export const isKiosk = typeof location !== 'undefined' && location.pathname.startsWith('/kiosk/')
 const forThisVisit = new Map<Kept, string | null>([['elder', 'yes']])
 

@@ -15,7 +15,7 @@ import { type Fixture, readFixture, restoreFixture } from './fixture.ts'
 import { describeSchema, query, summariseTables } from './inspect.ts'
 import { readVisible, signInSecretary } from './secretary.ts'
 
-/** Their rows become cases (reviews/005_cases.sql). */
+/** Their rows become cases (server/modules/party-life/reviews/migrations/005_cases.sql). */
 const replacedSince148b933 = ['reviews.follow_up', 'reviews.promise', 'reviews.rectification']
 
 const startingPoints = [

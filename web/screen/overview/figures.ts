@@ -9,7 +9,7 @@ export type Overview = z.output<typeof OverviewShape>
 export const figures = ['duties', 'gatherings', 'attendance'] as const
 export type Figure = (typeof figures)[number]
 
-/** Share 0–1 of the duties of the month that are met; null when none was due. Source: domain §2.4, MET and MET_LATE_ENTRY count as met. */
+/** Share (0–1) of the month's duties that are MET or MET_LATE_ENTRY; null when none was due. */
 export function dutyShare({
   dutiesMet,
   dutiesDue,

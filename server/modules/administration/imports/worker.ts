@@ -7,7 +7,7 @@ const resourceLimits = { maxOldGenerationSizeMb: 1024, maxYoungGenerationSizeMb:
 const timeoutMilliseconds = 180_000
 
 /**
- * Runs a program that reads `workerData` and posts one message. The platform's `Thread` would keep the heap of the largest file.
+ * Runs a program that reads `workerData` and posts one message. The platform's `WorkerThread` would keep the heap of the largest file.
  * @throws Error when the program fails, runs out of memory, or takes more than three minutes
  */
 export async function runInWorker<Output>(program: URL, workerData: unknown): Promise<Output> {

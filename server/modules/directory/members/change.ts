@@ -19,7 +19,7 @@ const hasMembership = (m: OnFile) => isMember(m) || isSuspended(m)
 const ends = (): Partial<OnFile> => ({ stage: 'FORMER', membership: 'TERMINATED' })
 const inContact = { contact: 'IN_CONTACT', lostContactSince: null } as const
 
-/** For each decision: to whom it can happen, and what it changes. The four axes are independent (domain: modelling trap 4). */
+/** The precondition and effect of each decision. The four status axes (stage, membership, contact, mobility) are independent. */
 const decisions = {
   ADMITTED: [wantsToJoin, (on) => ({ stage: 'PROBATIONARY', membership: 'NORMAL', joinedOn: on, fullMemberOn: null })],
   MADE_FULL: [isOnProbation, (on) => ({ stage: 'FULL', fullMemberOn: on })],

@@ -1,4 +1,4 @@
-/** Dates of a member that must agree with one another and with the stage (domain: modelling trap 5). */
+/** Checks that a member's dates are consistent with each other and with the stage. */
 import type { putMember } from '#contract/directory/members'
 import type { BodyOf } from '#contract/operation'
 import { DomainError } from '#platform'

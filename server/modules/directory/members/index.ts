@@ -1,4 +1,4 @@
-/** Members: who belongs to which branch, with which rights (domain.md §1.3). */
+/** Members, their branches and their rights. */
 import { provideMemberCounts, provideMemberNames, provideOpenWork } from '#modules/directory/organisations'
 import type { Module } from '#platform'
 import { followBranches, whoIsInGroup } from './projections.ts'

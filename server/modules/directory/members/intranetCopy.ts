@@ -1,6 +1,6 @@
 /**
- * The roster as the intranet is given it: who is a member of which branch today, and what tells one person from another. Telephones, addresses,
- * work, papers and whoever is not, or no longer, a member stay outside. Source: domain.md §11.7.
+ * The roster sent to the intranet: current members, their branches and identifying details. It excludes phone numbers, addresses,
+ * employment, documents, non-members and former members.
  */
 import { z } from 'zod'
 import { spellPerson } from '#modules/directory/areas'

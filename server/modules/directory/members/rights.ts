@@ -1,4 +1,4 @@
-/** Who counts in the denominator of a vote (domain.md §1.3.3). */
+/** Determines which members count in the denominator of a vote. */
 import { rightsOf } from '#rules'
 
 interface Axes {

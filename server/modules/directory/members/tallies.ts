@@ -1,7 +1,7 @@
 /** Counts per branch, kept in the transaction of each change. */
 import { type Context, put, sql } from '#platform'
 
-/** SQL: is this row of members.member in the denominator of a vote today? As `rightsOf` says (domain: rights table). */
+/** SQL condition: this row of members.member counts in the denominator of a vote today. Must match `rightsOf`. */
 export const isCounted = sql`stage = 'FULL' and membership = 'NORMAL' and (rights_suspended_until is null or rights_suspended_until < platform.today())`
 
 /** SQL: what a tally counts, over rows of members.member. */

@@ -7,7 +7,7 @@ import { endedAlready } from './plan.ts'
 import { giveOffice, seatGuests } from './seated.ts'
 import { findTerm, putTerm, type TermHeld } from './terms.ts'
 
-/** Why no election by the members is held here; undefined where one is. Source: 基层组织选举工作条例 2, traps 10 and 19. */
+/** The reason why this organisation holds no member election, or undefined if it holds one. Source: 基层组织选举工作条例 2. */
 export function whyNoElection({ kind, name, ended }: Node): LocalizedText | undefined {
   if (ended) return endedAlready(name)
   if (!(kind in kinds))

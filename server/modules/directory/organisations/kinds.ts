@@ -1,4 +1,4 @@
-/** Kinds of organisations: what each may stand under and whether members belong to it directly (domain: organisation types). */
+/** Kinds of organisations: their allowed parents, and whether members belong to them directly. */
 import { organisationKinds } from '#contract/directory/organisations'
 import type { LocalizedText } from '#platform'
 import { within } from '#rules'

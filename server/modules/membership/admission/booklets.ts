@@ -11,7 +11,7 @@ type Board = ReturnsOf<typeof listAdmissions>
 
 const mostAtOnce = 1000
 
-/** Only a committee approves, and so only a committee keeps books (domain: modelling trap 10). */
+/** Only a committee approves admissions, so only a committee holds application books. */
 export const approves = ({ kind }: Pick<Node, 'kind'>): boolean => kind.endsWith('_COMMITTEE')
 
 /** Those above an organisation, the nearest first. */

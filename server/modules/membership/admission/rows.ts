@@ -50,7 +50,7 @@ export const findOnFile = (ctx: Context, memberId: string): Promise<OnFile | und
   ctx.find(sql<OnFile>`
     select name, organisation_id, stage, membership, gender, born_on, ethnicity, education, work, joined_on from members.member where id = ${memberId}`)
 
-/** A temporary branch admits nobody (domain: modelling trap 19), nor does one of floating members. */
+/** Temporary branches and branches of floating members cannot admit members. */
 export const admits = ({ kind, ended }: Node): boolean => !ended && (kind === 'BRANCH' || kind === 'JOINT_BRANCH')
 
 /** @throws DomainError KIND_NOT_APPLICABLE */

@@ -219,7 +219,10 @@ async function brings(ctx: Context, whole: CaseDetail, step: string, answers: An
   return (await bringing[step]?.(ctx, whole, answers)) ?? {}
 }
 
-/** What a step does to the record. The membership runs from the meeting, and the full one from the end of the probation, whenever they are approved (trap 5). */
+/**
+ * The effect of a step on the member record. Membership starts at the admission meeting and full membership at the end of probation,
+ * regardless of the approval date.
+ */
 async function carryOut(ctx: Context, services: Services, whole: CaseDetail, { step, answers }: EntryRow): Promise<void> {
   const { county, number, life } = whole
   const { memberId } = candidateOf(whole)

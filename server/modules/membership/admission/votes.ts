@@ -38,7 +38,7 @@ const open: Readonly<Record<string, Partial<Record<Motion, string>>>> = {
 
 export const statesOfMeetings = Object.keys(open)
 
-/** A probation is extended once (domain: modelling trap 35). */
+/** Probation can be extended only once. */
 export const motionsIn = ({ state, answers }: Way): Motion[] =>
   (Object.keys(open[state] ?? {}) as Motion[]).filter((motion) => motion !== 'EXTEND' || answers['extendedUntil'] === undefined)
 

@@ -1,4 +1,4 @@
-/** Elections 换届选举: the consequences of procedures/membership/election.ts, and its papers (domain.md §1.2). */
+/** Elections (换届选举): step hooks and documents for procedures/membership/election.ts. Source: 基层组织选举工作条例 (2020). */
 import { stepHooks } from '#modules/core/cases'
 import { getElection, getElectionOutlook, getElectionPaper } from '#contract/membership/elections'
 import { handlePaper } from '#modules/portal/papers'

@@ -1,4 +1,4 @@
-/** A time that has passed decides nothing by itself (domain: modelling trap 4): the secretary is told that it can be decided now. */
+/** Tells the secretary when a waiting period has ended and a decision is possible. Standing never changes automatically. */
 import { listLost } from '#modules/directory/members'
 import { sql, type TasksOf } from '#platform'
 import { dayOf, removalFrom, suspensionFrom } from '#rules'

@@ -1,4 +1,4 @@
-/** Transfers 组织关系转接: what follows from the three procedures in procedures/membership/transfer*.ts (domain.md §1.4). */
+/** Transfers (组织关系转接): step hooks for the three procedures in procedures/membership/transfer*.ts. */
 import { stepHooks } from '#modules/core/cases'
 import * as contract from '#contract/membership/transfers'
 import { handle, handleReading, type Module } from '#platform'

@@ -1,4 +1,4 @@
-/** Floating members: registered out, the electronic pass, taken in by a host, one record for three readers (domain.md §3). */
+/** Floating members: departure, the electronic pass and reception by a host. Member, home and host share one record. */
 import { provideFloatingPeople } from '#modules/party-life/meetings'
 import type { Module } from '#platform'
 import { followOthers, people } from './projections.ts'

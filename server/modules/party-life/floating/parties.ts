@@ -46,8 +46,8 @@ export function mayAt(ctx: Context, node: Node, stored: Stored): Pick<Registrati
 }
 
 /**
- * What this organisation reads of it. How somebody was looked for, what they reported home and what home noted are between the member and home
- * (domain.md §3.2: home keeps membership, the host the daily life).
+ * The part of a registration that this organisation may read. The host runs only daily activities, so tracing attempts, the member's
+ * reports and the home branch's notes are visible only to the member and the home branch.
  */
 export function seenFrom(ctx: Context, node: Node, stored: Stored, whole: RegistrationDetail): RegistrationDetail {
   if (sidesAt(ctx, node, stored).includes('HOME')) return whole

@@ -1,4 +1,4 @@
-/** Gatherings: planned, told, held, recorded, confirmed, archived (domain.md §2). */
+/** Gatherings: planned, announced, held, recorded, confirmed and archived. */
 import { provideOpenWork } from '#modules/directory/organisations'
 import { roomKinds } from '#modules/core/rooms'
 import type { Module } from '#platform'

@@ -1,4 +1,4 @@
-/** The year's look at each other: 民主评议, 谈心谈话, 政治生日 (domain.md §1.7). */
+/** Annual member reviews (民主评议), talks (谈心谈话) and admission anniversaries (政治生日). */
 import type { Module } from '#platform'
 import { followMembers, followOrganisations } from './projections.ts'
 import { replaceLostBoxes, sayWeKeep } from './ballotStoreHealth.ts'

@@ -1,4 +1,4 @@
-/** Study: packs for everybody, collective study that counts, one ledger per member (domain.md §1.7). */
+/** Study: packs for all members, credited collective study, and one ledger per member. */
 import type { Module } from '#platform'
 import { followGatherings } from './learned.ts'
 import { routes } from './routes.ts'

@@ -1,6 +1,7 @@
 /**
- * Offices follow the documents: whoever is registered as the secretary of a branch is to have the post of one. The document asks for it by itself, filled
- * in; a security administrator gives it. After an election on the platform two people have acted already, and it is given at once (docs/adr/0037). Source: TRUST.md, people and posts.
+ * Keeps posts in line with registered offices. Registering a branch secretary creates a prefilled request for the post, which a
+ * security administrator grants. After an election on the platform the post is granted at once, because two people have already
+ * acted (docs/adr/0037).
  */
 import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'

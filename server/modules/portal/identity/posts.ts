@@ -1,4 +1,4 @@
-/** Granting posts, with the separations of TRUST.md: nobody grants to oneself, and who looks after the machine does nothing else. */
+/** Grants posts with separation of duties: users cannot grant posts to themselves, and the three administrators (三员) hold no other role. */
 import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
 import type { Post as PostShape } from '#contract/portal/identity'

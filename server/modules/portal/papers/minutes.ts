@@ -1,4 +1,4 @@
-/** 会议记录: time, place, host, recorder, who came and who did not, item by item what was said and decided (domain.md §2.2). */
+/** Minutes (会议记录): time, place, chair, recorder, attendance, and the discussion and decision on each item. */
 import { gatheringModes, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
 import { inChinese } from '#rules'
 import { proof, type Reader } from './verification.ts'

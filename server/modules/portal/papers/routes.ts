@@ -36,7 +36,7 @@ import { all, floatingOf, gatheringAt } from './year.ts'
 const ledgerLimit = { atOnce: 2, mostWaiting: 20 }
 const feedLimit = { atOnce: 4, mostWaiting: 200 }
 
-/** Rows that one person may take away alone in a day, in however many files. Source: TRUST.md, sensitive acts. */
+/** Maximum rows that one person may export per day, across all files, without a second person's approval. */
 const mostAlone = 1000
 
 /** The stations of the province and what they have. */

@@ -1,4 +1,4 @@
-/** Response, resolution and satisfaction. Each count is one condition, which also lists what was counted. Source: domain.md §5.3. */
+/** Response, resolution and satisfaction rates. Each count is one SQL condition, which is also used to list the counted reports. */
 import { actsAsCounty } from '#modules/directory/areas'
 import { type countReports, reportCounts } from '#contract/public-services/dispatch'
 import type { ReturnsOf } from '#contract/operation'

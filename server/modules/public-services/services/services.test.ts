@@ -631,7 +631,7 @@ describe('as time passes', () => {
   test('a special link is not counted, and the clocks show their arithmetic', async () => {
     const { id } = await apply(allowance, forAllowance({ delivery: 'STATION' }))
     silent = (await apply(allowance, forAllowance())).id
-    // The licence clock of the domain reference, on the server and on paper.
+    // Licence deadlines, on the server and on paper.
     expect((await own(id)).waitsFor).toMatchObject([{ due: '2026-03-09' }])
     expect(await lastPaper(at.window, id)).toContain('2026年3月9日')
     await at.window.take(id, 'accept')

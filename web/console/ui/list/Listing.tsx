@@ -2,7 +2,7 @@ import { Empty } from '../../../shared/states.tsx'
 import { QueryBoundary } from '../QueryBoundary.tsx'
 import { Rows, type RowsProps } from './Rows.tsx'
 
-/** Rows as `usePages` answers them, or `useOperation` where there is only one page. */
+/** Rows from `usePermittedPages`, or from `useOperation` where there is only one page. */
 export interface AskedRows<Row> extends Omit<Parameters<typeof QueryBoundary>[0]['asked'], 'data'> {
   data: { items: readonly Row[] } | undefined
   isError: boolean

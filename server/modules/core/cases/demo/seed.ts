@@ -1,4 +1,4 @@
-/** The demo: cases of every kind in several counties, some of which wait for the demo's people. What is told of each kind stands in `demo/`. */
+/** Demo cases of every kind in several counties, some waiting for the demo users. The other files in this folder hold their content. */
 import { findPlaces } from '#modules/directory/agencies'
 import { rosterOf } from '#modules/directory/members'
 import { demoId } from '#modules/directory/organisations'

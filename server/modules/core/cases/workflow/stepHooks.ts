@@ -1,4 +1,4 @@
-/** What a step does elsewhere is code of the module that owns it, run in the same transaction (PROCEDURES.md §1). What it throws refuses the step. */
+/** Step hooks: the owning module runs a step's side effects in the same transaction. A hook that throws rejects the step. */
 import type { Context, Node, Services } from '#platform'
 import { type Answers, kindOf } from '#procedures'
 import type { EntryRow, CaseDetail } from '../caseDetail.ts'
