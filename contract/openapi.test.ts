@@ -36,7 +36,7 @@ function calls() {
   return found
 }
 
-test('openapi.json is up to date; otherwise run: node start.mjs contract/openapi.ts', () => {
+test('openapi.json is up to date; otherwise run npm run openapi', () => {
   const committed = readFileSync(new URL('./openapi.json', import.meta.url), 'utf8')
   expect(committed === openapiText()).toBe(true)
 })

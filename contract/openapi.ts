@@ -1,5 +1,5 @@
 /**
- * The OpenAPI 3.1 document of the platform, made from the operations. `node contract/openapi.ts` writes it beside this file,
+ * The OpenAPI 3.1 document of the platform, made from the operations. `npm run openapi` writes it beside this file,
  * where it is committed: a change of the contract shows in a review, and other software can be built against it.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -12,6 +12,7 @@ import * as words from './schemas.ts'
 /** JSON as it stands in the document. */
 export type Json = null | boolean | number | string | Json[] | { [key: string]: Json }
 type JsonObject = { [key: string]: Json }
+type Registry = z.core.$ZodRegistry<{ id: string }>
 
 const file = fileURLToPath(new URL('./openapi.json', import.meta.url))
 
@@ -80,20 +81,33 @@ function failsOf(operation: Operation): string[] {
   ].filter((code, i, all) => all.indexOf(code) === i)
 }
 
-/** Schemas the contract exports by name; each stands once in the document and is referred to. */
-const named = z.registry<{ id: string }>()
-for (const module of [words, ...contracts]) {
-  for (const [name, value] of Object.entries(module)) if (value instanceof z.ZodType && !named.has(value)) named.add(value, { id: name })
+/** Exported schemas appear once in the document, under their name or the `id` of their `.meta()`. @throws Error when two share a name */
+function registerSchemas(modules: readonly object[]): Registry {
+  const registry = z.registry<{ id: string }>()
+  const ids = new Set<string>()
+  for (const [name, schema] of modules.flatMap((module) => Object.entries(module))) {
+    if (!(schema instanceof z.ZodType) || registry.has(schema)) continue
+    const id = schema.meta()?.id ?? name
+    if (ids.has(id)) throw new Error(`two schemas are called ${id}: rename the new one`)
+    ids.add(id)
+    registry.add(schema, { id })
+  }
+  return registry
 }
 
 /** Named schemas that were met, first as they are answered, then as they are sent. */
 class Schemas {
   readonly #answered = new Map<string, string>()
   readonly all: Record<string, JsonObject> = {}
+  readonly #registry: Registry
+
+  constructor(registry: Registry) {
+    this.#registry = registry
+  }
 
   /** JSON Schema of an answer. */
   answered(schema: z.ZodType): JsonObject {
-    const { own, definitions } = parts(schema, 'output')
+    const { own, definitions } = parts(this.#registry, schema, 'output')
     for (const [name, definition] of definitions) {
       this.#answered.set(name, JSON.stringify(definition))
       this.all[name] = refer(definition, (n) => n) as JsonObject
@@ -103,11 +117,12 @@ class Schemas {
 
   /** JSON Schema of what a client sends. Where that differs from an answer of the same name (defaults may be left out), it is called `…Sent`. */
   sent(schema: z.ZodType): JsonObject {
-    const { own, definitions } = parts(schema, 'input')
-    const names = new Map(
-      definitions.map(([name, d]) => [name, (this.#answered.get(name) ?? JSON.stringify(d)) === JSON.stringify(d) ? name : `${name}Sent`]),
-    )
-    const nameOf = (name: string) => names.get(name) ?? name
+    const { own, definitions } = parts(this.#registry, schema, 'input')
+    const answered = definitions.filter(([name]) => this.#answered.has(name)).map(([name, d]) => ({ name, json: JSON.stringify(d) }))
+    const differing = new Set(answered.filter(({ name, json }) => this.#answered.get(name) !== json).map(({ name }) => name))
+    // A schema that refers to a differing one differs too. The loop also visits what it adds.
+    for (const inner of differing) for (const { name, json } of answered) if (json.includes(`"#/$defs/${inner}"`)) differing.add(name)
+    const nameOf = (name: string) => (differing.has(name) ? `${name}Sent` : name)
     for (const [name, definition] of definitions) this.all[nameOf(name)] = refer(definition, nameOf) as JsonObject
     return refer(own, nameOf) as JsonObject
   }
@@ -119,12 +134,12 @@ function boundless({ jsonSchema }: { jsonSchema: { minimum?: number; maximum?: n
   if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum
 }
 
-function parts(schema: z.ZodType, io: 'input' | 'output') {
+function parts(registry: Registry, schema: z.ZodType, io: 'input' | 'output') {
   const {
     $schema: _dialect,
     $defs = {},
     ...own
-  } = z.toJSONSchema(schema, { io, metadata: named, unrepresentable: 'any', override: boundless }) as JsonObject & {
+  } = z.toJSONSchema(schema, { io, metadata: registry, unrepresentable: 'any', override: boundless }) as JsonObject & {
     $defs?: Record<string, JsonObject>
   }
   return { own, definitions: Object.entries($defs) }
@@ -143,7 +158,9 @@ function refer(value: Json, nameOf: (name: string) => string): Json {
 /** One parameter per property of the schema. */
 function parametersOf(schemas: Schemas, schema: z.ZodType | undefined, where: 'path' | 'query'): JsonObject[] {
   if (schema === undefined) return []
-  const { properties = {}, required = [] } = schemas.sent(schema) as { properties?: Record<string, JsonObject>; required?: string[] }
+  const own = schemas.sent(schema)
+  const resolved = typeof own['$ref'] === 'string' ? schemas.all[own['$ref'].split('/').at(-1) ?? ''] : own
+  const { properties = {}, required = [] } = resolved as { properties?: Record<string, JsonObject>; required?: string[] }
   return Object.entries(properties).map(([name, property]) => ({
     name,
     in: where,
@@ -239,11 +256,15 @@ const Problem: JsonObject = {
   },
 }
 
-/** The document of these operations. @throws Error when two operations share an id or an address */
-export function openapi(of: readonly Operation[]): JsonObject {
+/**
+ * The document of these operations.
+ * @param moreContracts contract files beyond the extranet's, for the names of their schemas
+ * @throws Error when two operations share an id or an address, or two schemas a name
+ */
+export function openapi(of: readonly Operation[], moreContracts: readonly object[] = []): JsonObject {
   const paths: Record<string, JsonObject> = {}
   const ids = new Set<string>()
-  const schemas = new Schemas()
+  const schemas = new Schemas(registerSchemas([words, ...contracts, ...moreContracts]))
   const sorted = of.toSorted((a, b) => (a.id < b.id ? -1 : 1))
   for (const { returns } of sorted) schemas.answered(returns)
   for (const operation of sorted) {
@@ -291,7 +312,8 @@ export function openapi(of: readonly Operation[]): JsonObject {
 }
 
 /** The text of the committed file. */
-export const openapiText = (): string => `${JSON.stringify(openapi(operations), null, 2)}\n`
+export const openapiText = (of: readonly Operation[] = operations, moreContracts: readonly object[] = []): string =>
+  `${JSON.stringify(openapi(of, moreContracts), null, 2)}\n`
 
 /** The committed document. */
 export const readOpenapi = (): JsonObject => JSON.parse(readFileSync(file, 'utf8')) as JsonObject

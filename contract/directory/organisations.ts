@@ -1,4 +1,4 @@
-/** Party organisations: kinds, units, terms and seats, effective-dated parents, and changes made by documents (domain.md §1.1). */
+/** Party organisations: kinds, units, terms and seats, effective-dated parents, and changes made by documents. */
 import { z } from 'zod'
 import { topAdministrators } from '../administration/installation.ts'
 import { operation } from '../operation.ts'
@@ -71,14 +71,16 @@ const FoundingDate = z
   .nullable()
 
 export const Unit = z.strictObject({ name: line(80), creditCode: z.string().max(18).nullable() })
-export const Seat = z.strictObject({
-  role: z.enum(seatRoles),
-  memberId: Id,
-  name: line(40),
-  from: Day,
-  until: Day.nullable(),
-  source: z.enum(seatSources),
-})
+export const Seat = z
+  .strictObject({
+    role: z.enum(seatRoles),
+    memberId: Id,
+    name: line(40),
+    from: Day,
+    until: Day.nullable(),
+    source: z.enum(seatSources),
+  })
+  .meta({ id: 'CommitteeSeat' })
 export const Term = z.strictObject({
   seq: z.int().min(1),
   startOn: Day,

@@ -148,7 +148,7 @@ const position = {
 }
 
 export const Position = z.object({ id: Id, unitId: Id, ...position, abolishedOn: Day.nullable(), version: Version })
-export const Unit = z.object({ id: Id, ...unit, version: Version })
+export const Unit = z.object({ id: Id, ...unit, version: Version }).meta({ id: 'CadreUnit' })
 
 export const listUnits = operation({
   id: 'cadres.listUnits',

@@ -43,12 +43,14 @@ export const Consent = z.strictObject({ on: Day, excluded: z.array(Id).max(500) 
 /** The answer `sitting`. `absent` is read only where the platform has no gathering of that day; `agree` is the vote on the exclusions. */
 export const HeadCount = z.strictObject({ on: Day, absent: z.array(Id).max(2000), agree: Heads, scrutineers: Few, counters: Few })
 /** The answer `tally`. */
-export const Tally = z.strictObject({
-  handedOut: Heads,
-  returned: Heads,
-  invalid: Heads,
-  votes: z.array(z.strictObject({ memberId: Id, agree: Heads, abstain: Heads })).max(100),
-})
+export const Tally = z
+  .strictObject({
+    handedOut: Heads,
+    returned: Heads,
+    invalid: Heads,
+    votes: z.array(z.strictObject({ memberId: Id, agree: Heads, abstain: Heads })).max(100),
+  })
+  .meta({ id: 'ElectionTally' })
 /** The answer `leaving`. */
 export const Leaving = z.strictObject({ memberId: Id, reason: z.enum(dropOutReasons) })
 /** The answer `duties` 委员分工; whoever has none is a 委员. */

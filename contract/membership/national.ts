@@ -179,3 +179,15 @@ export const takeItem = operation({
   returns: Done,
   fails: ['NOT_FOUND', 'STALE_VERSION', 'DATES_DISAGREE', 'AGREEMENT_NEEDED', 'TOO_MANY_RECORDS'],
 })
+
+/** @public @deprecated The importer has its own synonyms of these headings. */
+export const otherHeads: Partial<Record<NationalItem, readonly string[]>> = {
+  identityNumber: ['身份证号', '身份证号码', '公民身份证号', '公民身份证号码'],
+  branch: ['所在支部', '所在党组织', '党支部'],
+  joinedOn: ['入党日期', '入党时间'],
+  fullMemberOn: ['转正日期', '转正时间'],
+  phone: ['手机号', '手机', '联系电话'],
+  address: ['现居住地'],
+  isLost: ['是否失联党员', '是否失联'],
+  isAway: ['是否流动党员', '是否流动'],
+}

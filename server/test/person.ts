@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { type BodyIn, type Operation, type ParamsOf, placeOf, type QueryIn, type ReturnsOf } from '#contract/operation'
 import type { Role } from '#contract/roles'
 import { type App, type Node, sessionCookie, transact } from '#platform'
+import { assertPublishedResponse } from './compatibility/published.ts'
 
 /** What a refused call answers (RFC 9457). */
 export interface Problem {
@@ -121,7 +122,9 @@ export class Person {
       ...(asked.body === undefined ? {} : { payload: asked.body as Buffer | object }),
     })
     const isJson = /json/.test(String(answer.headers['content-type']))
-    return { status: answer.statusCode, body: isJson ? answer.json<unknown>() : answer.rawPayload }
+    const body = isJson ? answer.json<unknown>() : answer.rawPayload
+    if (isJson && answer.statusCode === 200) assertPublishedResponse(operation.id, body)
+    return { status: answer.statusCode, body }
   }
 }
 
