@@ -15,6 +15,7 @@ const patient = { poll: { timeout: 90_000 } }
 /** What `npm run check` asks of the whole house without a database: doors, words, tables, the interface. */
 const gates = [
   'server/test/{architecture,docs,forbidden}.test.ts',
+  'server/test/compatibility/*.test.ts',
   'contract/{openapi,vocabulary}.test.ts',
   'web/shared/{styles,i18n/translations}.test.ts',
 ]
@@ -95,6 +96,7 @@ export default defineConfig({
       { test: { name: 'second', ...onServer, exclude: [...onServer.exclude, ...onlyOnce] } },
       { test: { name: 'smoke', ...onServer, include: smoke } },
       { test: { name: 'stories', include: stories, ...inBrowser } },
+      { test: { name: 'browser-smoke', include: ['web/e2e/story.test.ts'], ...inBrowser } },
       // Needs Debian's `janus`, and neither database nor pages.
       { test: { name: 'janus', include: ['web/e2e/video.test.ts'], ...inBrowser, globalSetup: [], env: { ENGINE: 'janus' } } },
       { test: { name: 'office', include: office, testTimeout: 120_000 } },

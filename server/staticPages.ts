@@ -9,7 +9,7 @@ import type { Config, App } from '#platform'
 export const webApps = ['mobile', 'console', 'screen', 'verify'] as const
 
 /** Paths that belong to machines; a wrong one is not found rather than a page. */
-const notPages = /^\/(api|assets|health|ready|metrics|open311|open-data|feeds)(\/|$)/
+export const notPages = /^\/(api|assets|health|ready|metrics|open311|open-data|feeds)(\/|$)/
 
 const policy = (nonce: string) =>
   [

@@ -41,6 +41,7 @@ const schemas = new Set(['params', 'query', 'body', 'returns'])
  */
 const promises: Plugin = {
   name: 'promises',
+  apply: 'build',
   transform: {
     filter: { id: /\/contract\/([\w-]+\/)?\w+\.ts$/ },
     handler(code, id) {

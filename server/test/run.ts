@@ -1,8 +1,13 @@
 /**
- * `npm test`: every gate, every test without a browser, the stories in one, and one line with the sum. A gate counts as one test.
- * `--pages`: all other tests in a browser, and nothing else. `--all`: both.
- * `--static`: only the gates, with those tests that need no database. `--integration`: only the tests of the server, but for a few long ones (for a second PostgreSQL, TEST_DATABASE_URL).
- * `--smoke`: only migrations, upgrades and a sample of the server's tests (CI runs these on PostgreSQL 15).
+ * `npm test [-- MODE] [FILTER…]`. The last line is `N passed, N failed`; a static check counts as one test.
+ *
+ * (no mode)      static checks, unit and API tests with small seeded simulations, and one browser smoke test
+ * --all          everything, with simulations at full size
+ * --static       static checks only
+ * --pages        the browser tests other than the main user stories
+ * --integration  the server's tests except a few long ones, for a second PostgreSQL (TEST_DATABASE_URL)
+ * --smoke        migrations, upgrades and a sample of the server's tests; CI runs these on PostgreSQL 15
+ * FILTER         only the test files whose path contains it, without the static checks
  */
 import { spawn } from 'node:child_process'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
@@ -35,6 +40,8 @@ const Report = z.object({
     z.object({
       name: z.string(),
       status: z.string(),
+      startTime: z.number(),
+      endTime: z.number(),
       message: z.string().optional(),
       assertionResults: z.array(
         z.object({
@@ -47,9 +54,11 @@ const Report = z.object({
   ),
 })
 
+type FileResults = z.output<typeof Report>['testResults']
+
 /** The projects of vitest.config.ts that each mode runs, and whether the gates run too. */
 const modes: Record<string, { projects: string[]; hasGates: boolean }> = {
-  '': { projects: ['gates', 'pure', 'server', 'stories'], hasGates: true },
+  '': { projects: ['gates', 'pure', 'server', 'browser-smoke'], hasGates: true },
   '--all': { projects: ['gates', 'pure', 'server', 'browser'], hasGates: true },
   '--static': { projects: ['gates'], hasGates: true },
   '--pages': { projects: ['pages'], hasGates: false },
@@ -57,15 +66,22 @@ const modes: Record<string, { projects: string[]; hasGates: boolean }> = {
   '--smoke': { projects: ['smoke'], hasGates: false },
 }
 
-const mode = modes[process.argv[2] ?? '']
-if (mode === undefined) throw new Error(`${process.argv[2]}: 只能是 / must be one of${Object.keys(modes).join(' ')}`)
+const args = process.argv.slice(2)
+const filters = args.filter((arg) => !arg.startsWith('-'))
+const modeName = args.filter((arg) => arg.startsWith('-')).join(' ')
+const mode = modes[modeName]
+if (mode === undefined) throw new Error(`${modeName}: 只能是 / must be one of${Object.keys(modes).join(' ')}`)
+if (modeName === '') {
+  process.env['SIMULATIONS'] ??= 'small'
+  process.env['SEED'] ??= '20260301'
+}
 const tally: Tally = { passed: 0, failed: [], skipped: 0 }
 // Side by side: while the tests put up their databases and pages, a processor has time for the gates.
-const told = await Promise.all([
-  ...(mode.hasGates ? gates.map((gate) => runGate(...gate)) : []),
-  runTests(mode.projects.flatMap((name) => ['--project', name])),
+const results = await Promise.all([
+  ...(mode.hasGates && filters.length === 0 ? gates.map((gate) => runGate(...gate)) : []),
+  runTests([...filters, ...mode.projects.flatMap((name) => ['--project', name])]),
 ])
-for (const each of told) add(tally, each)
+for (const each of results) add(tally, each)
 const skipped = tally.skipped === 0 ? '' : `, ${tally.skipped} skipped`
 // Once more at the end: whoever sees only the last lines of a run sees what is wrong.
 if (tally.failed.length > 0) console.log(['\n未通过 Failed:', ...tally.failed].join('\n✗ '))
@@ -91,7 +107,10 @@ async function runTests(flags: string[]): Promise<Tally> {
       ['run', ...flags, '--reporter=default', '--reporter=json', `--outputFile.json=${file}`],
       'shown',
     )
-    const counted = countTests(await readFile(file, 'utf8').catch(() => ''))
+    const { testResults } = Report.parse(JSON.parse(await readFile(file, 'utf8').catch(() => '{"testResults":[]}')))
+    if (testResults.length === 0) return { passed: 0, failed: ['no test ran; for browser tests, put --all before the filter'], skipped: 0 }
+    printSlowest(testResults)
+    const counted = countTests(testResults)
     // An error outside any test (a setup that fails, a promise nobody awaited) fails the run though every test passed.
     return code !== 0 && counted.failed.length === 0 ? { ...counted, failed: ['an error outside any test, told above'] } : counted
   } finally {
@@ -99,11 +118,17 @@ async function runTests(flags: string[]): Promise<Tally> {
   }
 }
 
+function printSlowest(files: FileResults): void {
+  const timed = files.map(({ name, startTime, endTime }) => ({ name, seconds: (endTime - startTime) / 1000 }))
+  console.log('\n最慢的文件 Slowest files:')
+  for (const { name, seconds } of timed.toSorted((a, b) => b.seconds - a.seconds).slice(0, 10))
+    console.log(`${seconds.toFixed(1).padStart(7)} s  ${relative(projectRoot, name)}`)
+}
+
 /** A file that could not be loaded has no tests and counts as one failure. */
-function countTests(report: string): Tally {
-  if (report === '') return { passed: 0, failed: ['the tests did not run'], skipped: 0 }
+function countTests(files: FileResults): Tally {
   const counted: Tally = { passed: 0, failed: [], skipped: 0 }
-  for (const { name, status: whole, message = '', assertionResults } of Report.parse(JSON.parse(report)).testResults) {
+  for (const { name, status: whole, message = '', assertionResults } of files) {
     const path = relative(projectRoot, name)
     const failed = assertionResults.filter(({ status }) => status === 'failed')
     counted.failed.push(...failed.map(({ fullName, failureMessages }) => inShort(`${path} ${fullName}`, failureMessages.join('\n'))))
