@@ -1,4 +1,4 @@
-/** The house as its operator sees it: health, readiness, numbers, logs without people, and an end that does not wait for followers. */
+/** Operating the app: health, readiness, metrics, logs without personal data, and shutdown with open streams. */
 import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { operations } from '#contract'
@@ -21,7 +21,7 @@ beforeAll(async () => {
 
 afterAll(() => testApp.close())
 
-/** What a server is built from, on the database of this house. */
+/** Dependencies for an HTTP server on the test app's database. */
 function partsOf(more: Partial<HttpParts>): HttpParts {
   const { pool, services } = testApp.app
   return {
@@ -42,13 +42,13 @@ function partsOf(more: Partial<HttpParts>): HttpParts {
 
 const get = (path: string) => testApp.app.http.inject(path)
 
-describe('the operator', () => {
-  test('is told that the process is alive, and that the database answers', async () => {
+describe('operator endpoints', () => {
+  test('/health and /ready succeed while the database is available', async () => {
     expect((await get('/health')).json()).toEqual({ alive: true })
     expect((await get('/ready')).json()).toEqual({ ready: true })
   })
 
-  test('gets numbers by operation and status, and none about a person', async () => {
+  test('/metrics needs the token and reports by operation and status, without personal data', async () => {
     await testApp.stranger.call(requestCode, { body: { phone: '19912345678' } })
     const metrics = (authorization?: string) =>
       testApp.app.http.inject({ url: '/metrics', headers: authorization === undefined ? {} : { authorization } })
@@ -62,7 +62,7 @@ describe('the operator', () => {
     expect(body).not.toContain('19912345678')
   })
 
-  test('is told that it is not ready when the database is away, while the process stays alive', async () => {
+  test('/ready fails but /health succeeds while the database is unavailable', async () => {
     const other = await createTestApp()
     const person = await other.signIn('MEMBER', '甲村党支部')
     await other.app.pool.end()
@@ -73,7 +73,7 @@ describe('the operator', () => {
   })
 })
 
-test('the log says what failed and where, and nothing of people', async () => {
+test('the log names the error and the operation, without personal data', async () => {
   const lines: string[] = []
   const log = openLog('debug', { write: (line) => void lines.push(line) })
   const parts = partsOf({ log })
@@ -120,19 +120,19 @@ describe('an operation', () => {
   }
   const ask = (app: ReturnType<typeof build>) => app.inject({ method: 'POST', url: '/api/sign-in/code', payload: { phone: '13812345678' } })
 
-  test('without a handler, or with two, does not open', () => {
+  test('with no handler or two handlers fails at start-up', () => {
     const answered = handle(requestCode, async () => ({ sent: true as const, validSeconds: 1 }))
     expect(() => build()).toThrow('identity.requestCode has no handler')
     expect(() => build(answered, answered)).toThrow('two handlers')
   })
 
-  test('that answers more than its contract promises is found in tests', async () => {
+  test('that returns fields outside its contract fails in tests', async () => {
     const talkative = handle(requestCode, async () => ({ sent: true as const, validSeconds: 1, code: '123456' }))
     expect((await ask(build(talkative))).statusCode).toBe(500)
     expect((await ask(build(handle(requestCode, async () => ({ sent: true as const, validSeconds: 1 }))))).statusCode).toBe(200)
   })
 
-  test('whose transaction is refused or repeated leaves no cookie behind; over https a cookie is for https only', async () => {
+  test('sets no cookie from a rolled-back attempt, and marks cookies Secure over HTTPS', async () => {
     let runs = 0
     const refusing = handle(requestCode, async (_ctx, { answer }) => {
       answer.cookie('yigongli', 'secret', 60)
@@ -169,7 +169,7 @@ test('closing ends open streams at once and leaves no connection', async () => {
       () => 'ended',
     ),
   )
-  // It used to be possible only that the server waits for the followers: then this test runs into its time limit.
+  // If shutdown waits for the subscribers, this test times out.
   await other.close()
   expect(await Promise.all(ends)).toEqual(followers.map(() => 'ended'))
   expect(other.app.pool.load().total).toBe(0)

@@ -1,4 +1,4 @@
-/** Opens the house: pools, services, modules, routes, projections, jobs — and closes it again. */
+/** Composition root: creates and closes the app's pools, services, modules, routes, projections and jobs. */
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -37,7 +37,7 @@ import { platformTables } from './db/tables.ts'
 import type { Witness } from './audit/witnessClient.ts'
 import { runWitnessing } from './audit/witnessWorker.ts'
 
-/** What a gateway needs that keeps its settings and its log in the database. The pool stands outside row-level security. */
+/** Dependencies of a gateway that stores its settings and log in the database. The pool bypasses row-level security. */
 export type GatewayParts = Pick<Services, 'pool' | 'secrets' | 'metrics' | 'origin' | 'log' | 'smsUrl'>
 
 /** The contact address given to push services while PUBLIC_URL is not set. */
@@ -46,32 +46,32 @@ const placeholderAddress = 'https://yigongli.invalid'
 export interface AppOptions {
   url: string
   dataDir: string
-  /** A folder in the machine's memory, for what must never lie on a disk. */
+  /** An in-memory folder for data that must never be written to disk. */
   memoryDir: string
   secrets: Secrets
-  /** The file the keys were read from; read anew when it changes. */
+  /** The key file; reloaded when it changes. */
   keyFile?: string
   modules: readonly Module[]
   operations: readonly Operation[]
-  /** Finds nodes; given by the module that keeps the hierarchy. */
+  /** Loads nodes; provided by the module that owns the hierarchy. */
   findNodes: FindNodes
   sms: SmsGateway | ((parts: GatewayParts) => SmsGateway)
   /** The operator's own gateway (`SMS_URL`). */
   smsUrl?: string | undefined
   /** Default: Web Push and `sms`, as each person has chosen. */
   digests?: DigestGateway | undefined
-  /** Secures the audit; absent: it is not secured, and the auditor is told so. */
+  /** The external audit witness. Without it the audit log is unprotected, and the auditor sees a warning. */
   witness?: Witness | undefined
   demo: boolean
   /** Default: the extranet. */
   zone?: Services['zone']
   publicUrl?: string | undefined
   exchangeFolders?: Services['exchangeFolders']
-  /** Addresses of proxies in front. */
+  /** Addresses of trusted reverse proxies. */
   proxies?: readonly string[]
   /** Scheme, host and port of each server that webhooks may go to. */
   webhookOrigins?: readonly string[]
-  /** Who asks for the metrics says this word; without one they are closed. */
+  /** Bearer token for `/metrics`; without it the endpoint is disabled. */
   metricsToken?: string | undefined
   /** Default: the built-in engine on any free port. */
   video?: VideoSettings
@@ -79,9 +79,9 @@ export interface AppOptions {
   /** Where the log goes; default: standard output. */
   logTo?: DestinationStream
   checkAnswers?: boolean
-  /** Connections of the web side. */
+  /** Size of the connection pool for authenticated requests. */
   poolSize?: number
-  /** Connections for what anybody may ask. */
+  /** Size of the connection pool for public operations. */
   strangersPoolSize?: number
 }
 
@@ -90,7 +90,7 @@ export interface App {
   /** @deprecated Use `http`. */
   app: FastifyInstance
   pool: Pool
-  /** Stands outside row-level security; for projections, jobs and seeds. */
+  /** Bypasses row-level security; for projections, jobs and seeds. */
   jobsPool: Pool
   services: Services
   projections: readonly Projection[]
@@ -103,7 +103,7 @@ export interface App {
 
 const modulesFolder = fileURLToPath(new URL('../modules', import.meta.url))
 
-/** A module lies in `server/modules/<group>/<name>`. One that was added before there were groups may lie in `server/modules/<name>`. */
+/** A module is in `server/modules/<group>/<name>`. One that was added before groups existed may be in `server/modules/<name>`. */
 function getMigrationFolder(name: string): string {
   const folders = [...readdirSync(modulesFolder), ''].map((group) => join(modulesFolder, group, name, 'migrations'))
   const found = folders.find((folder) => existsSync(folder))
@@ -212,12 +212,12 @@ export async function createApp(options: AppOptions): Promise<App> {
     async startWorker(onTime = true) {
       running.push(runProjections(jobsPool, projections, log, metrics, lowPriority))
       running.push(await runJobs(options.url, jobsPool, onTime ? jobs : jobs.map(({ cron: _cron, ...job }) => job), log))
-      // Stopped last: it hands over what the others have still written.
+      // Stopped last, so that it uploads the final audit rows of projections and jobs.
       if (witness !== undefined) running.push(runWitnessing(jobsPool, witness, log, metrics))
     },
     async close() {
       unfollow()
-      // First: modules still hear who has left.
+      // Stopped first, so that modules still receive the events of participants leaving.
       await video.stop()
       for (const stop of beside) stop()
       await http.close()
@@ -231,7 +231,7 @@ function ownJobs({ secrets, modules }: AppOptions, { audit, files, digests }: Se
   const digestCursor: DigestCursor = {}
   return [
     rekeying(secrets, [...platformTables, ...modules.flatMap(({ tables }) => tables)]),
-    // 03:20 in Asia/Shanghai. It takes minutes, so the job only begins it.
+    // 03:20 in Asia/Shanghai. It takes minutes, so the job only starts it.
     { name: 'platform.verifyAudit', cron: '20 19 * * *', steps: async () => audit?.verify() },
     // 08:05, 12:05 and 18:05 in Asia/Shanghai: one digest a day, at the first of them that finds something new.
     {
@@ -252,8 +252,8 @@ function ownJobs({ secrets, modules }: AppOptions, { audit, files, digests }: Se
 }
 
 /**
- * `/health`: the process answers · `/ready`: the database answers · `/metrics`: numbers for the operator, for whoever bears the token: how busy a
- * place is can be read from them. How far behind the projections are is among them.
+ * `/health`: the process responds. `/ready`: the database responds. `/metrics`: operator metrics, including projection lag. They need the
+ * token because they reveal how busy the installation is.
  */
 function health(http: FastifyInstance, pool: Pool, metrics: Metrics, projections: readonly Projection[], token: string | undefined): void {
   http.get('/health', () => ({ alive: true }))

@@ -1,6 +1,6 @@
 /**
- * Two people for one act. What somebody asks for waits, sealed, until another person who answers for the same place agrees; then it is done in the name
- * of whoever asked, by itself where that is possible. Who had a hand in it, or gains by it, is not that other person.
+ * Two-person approval. A request is stored encrypted until a second person responsible for the same node approves it. It then runs on
+ * behalf of the requester, automatically where possible. Contributors and beneficiaries cannot approve.
  */
 import { randomUUID } from 'node:crypto'
 import type { Operation } from '#contract/operation'
@@ -15,10 +15,10 @@ import { hashOf } from './runtime/hash.ts'
 import type { Services } from './module.ts'
 import type { Asked } from './operations/perform.ts'
 
-/** What waits is forgotten after so long, and so is an agreement that nobody used. */
+/** Pending requests and unused approvals expire after this many days. */
 const goodDays = 7
 
-/** Wishes of one person that wait; more would hide those of others from whoever agrees. */
+/** Maximum pending requests per person; more would hide other people's requests from the approver. */
 const mostOpen = 20
 
 const tooMany = () =>
@@ -32,24 +32,24 @@ const tooMany = () =>
 
 export interface Wish {
   operation: Operation
-  /** What the other person must hold at this node, or above it where that reaches down. */
+  /** The permission that the approver needs at this node, or at an ancestor if it applies to the subtree. */
   needs: Permission
   node: Pick<Node, 'id' | 'path' | 'county'>
-  /** What is asked for, in a sentence that the other person can judge. */
+  /** Describes the request to the approver. */
   about: LocalizedText
-  /** What they should know beside it. It may be different by the time they agree, and is no part of what they agree to. */
+  /** Background for the approver. It may change before the decision and is not part of the approval. */
   beside?: LocalizedText | undefined
-  /** The call as it came, to be done again. */
+  /** The original input, replayed after approval. */
   asked: Asked
-  /** Accounts that gain by it and so cannot agree. */
+  /** Accounts that benefit from the request and so cannot approve it. */
   concerns?: readonly string[]
-  /** The answer goes to whoever asked (a file), so they come back for it. */
+  /** The result is a file, so the requester calls again after approval to download it. */
   fetched?: true
-  /** What a later wish must have in common with this one to take its place; the path of the call when left out. */
+  /** A later request with the same values replaces this one. Default: the path parameters. */
   matter?: readonly unknown[]
 }
 
-/** So that another sentence can follow. */
+/** Adds a missing full stop, so that another sentence can follow. */
 const ended = (sentence: string, stop: string): string => (/[。！？.!?]$/.test(sentence) ? sentence : `${sentence}${stop}`)
 
 function waiting({ about, needs }: Pick<Wish, 'about' | 'needs'>): DomainError {
@@ -66,7 +66,7 @@ function waiting({ about, needs }: Pick<Wish, 'about' | 'needs'>): DomainError {
   })
 }
 
-/** What was agreed to is not what would be done now. */
+/** Error: the request would now do something other than what was approved. */
 const otherByNow = () =>
   domainError(
     'STALE_VERSION',
@@ -75,9 +75,9 @@ const otherByNow = () =>
   )
 
 /**
- * Goes on only when another person has agreed to exactly this. Call it before anything is written. What the same person asked for before in the same
- * matter is withdrawn: of two that wait, the other person would not know which is meant.
- * @throws DomainError PROOF_NEEDED, and AGREEMENT_NEEDED after what is asked for was written down
+ * Returns only if a second person has approved exactly this request. Call it before any write. The caller's earlier request with the same
+ * `matter` is withdrawn, because the approver could not tell which of the two is meant.
+ * @throws DomainError PROOF_NEEDED, and AGREEMENT_NEEDED after the request was stored
  */
 export async function requireApproval(ctx: Context, { secrets }: Pick<Services, 'secrets'>, wish: Wish): Promise<void> {
   const {
@@ -92,7 +92,7 @@ export async function requireApproval(ctx: Context, { secrets }: Pick<Services, 
     matter = Object.values(asked.params ?? {}),
   } = wish
   requireRecentAuth(ctx.account)
-  // Somebody agreed to what they read: when it would do something else by now, they are asked again. A file is of its day anyway.
+  // Approval covers the description, so a changed effect needs a new approval. Downloads are exempt: they always contain current data.
   const hash = hashOf([operation.id, asked, fetched ? null : about])
   const known = await ctx.find(sql<{ id: string; state: string }>`
     select id, state from platform.agreement where county = ${node.county} and account_id = ${ctx.account.id} and hash = ${hash}
@@ -102,7 +102,7 @@ export async function requireApproval(ctx: Context, { secrets }: Pick<Services, 
     return
   }
   if (known !== undefined) throw waiting(wish)
-  // Files are fetched one beside the other: last year's does not take the place of this year's.
+  // Download requests do not replace each other: a user may want both last year's and this year's file.
   const matterHash = fetched ? hash : hashOf([operation.id, matter])
   await withdrawn(ctx, sql`matter = ${matterHash}`)
   const { open } = await ctx.get(sql<{ open: number }>`
@@ -151,7 +151,7 @@ function told(
   if (what === 'asked') ctx.audit({ operation: operation.id, county: node.county, subjectId: node.id, rows: 0 })
 }
 
-/** Takes back what the caller asked for and nobody has decided on. @returns how many it were */
+/** Withdraws the caller's matching pending requests. @returns their count */
 async function withdrawn(ctx: Context, which: RawBuilder<unknown>): Promise<number> {
   const gone = await ctx.query(sql<Pick<Agreement, 'id' | 'county' | 'nodeId' | 'path' | 'operation'>>`
     update platform.agreement set state = 'WITHDRAWN', decided_at = ${ctx.now}
@@ -165,7 +165,7 @@ async function withdrawn(ctx: Context, which: RawBuilder<unknown>): Promise<numb
 const tooLate = () =>
   domainError('NOT_FOUND', '已经有人办了这件事，不能再撤回。', 'Somebody has decided on it already; it cannot be taken back.')
 
-/** Takes back a wish of the caller's own; twice is once. @throws DomainError NOT_FOUND when somebody has decided on it */
+/** Withdraws one of the caller's requests; idempotent. @throws DomainError NOT_FOUND when it is already decided */
 export async function withdraw(ctx: Context, id: string): Promise<void> {
   if ((await withdrawn(ctx, sql`id = ${id}`)) > 0) return
   const before = await ctx.find(
@@ -174,7 +174,7 @@ export async function withdraw(ctx: Context, id: string): Promise<void> {
   if (before === undefined) throw tooLate()
 }
 
-/** SQL: does this wait for the caller's word, in any of their offices? */
+/** SQL: is this request pending, and may the caller decide it in any of their officer posts? */
 function waitsFor(ctx: Context): RawBuilder<boolean> {
   const { id, posts } = ctx.account
   const reach = posts
@@ -188,7 +188,7 @@ function waitsFor(ctx: Context): RawBuilder<boolean> {
       where may.needs = agreement.needs and (path = may.within or (may.below and starts_with(path, may.within))))`
 }
 
-/** What waits for the caller's word, and of the last 30 days what they have asked for and what they have decided. */
+/** Requests that await the caller's decision, and those of the last 30 days that the caller made or decided. */
 export async function listAgreements(ctx: Context): Promise<{ mine: Agreement[]; others: Agreement[]; decided: Agreement[] }> {
   const lately = sql`made_at > ${ctx.now}::timestamptz - interval '30 days'`
   const mine = await ctx.query(sql<Agreement>`
@@ -201,8 +201,8 @@ export async function listAgreements(ctx: Context): Promise<{ mine: Agreement[];
 }
 
 /**
- * Agrees or refuses. What was agreed to is done at once in the name of whoever asked, unless they must come for it.
- * @throws DomainError NOT_FOUND when it does not wait for the caller, and whatever the act itself is refused for
+ * Approves or rejects a request. An approved one runs immediately on behalf of the requester, unless it is a download.
+ * @throws DomainError NOT_FOUND when it does not await the caller's decision, and any error of the operation itself
  */
 export async function decide(
   ctx: Context,
@@ -225,13 +225,13 @@ export async function decide(
     await services.perform(ctx, operation, who, JSON.parse(services.secrets.open(row.sealed)) as Asked).catch((error: unknown) => {
       throw error instanceof DomainError && error.code === 'AGREEMENT_NEEDED' ? otherByNow() : error
     })
-    // Also when there was nothing left to do: an agreement is good for one time.
+    // An approval is single-use, even if the operation had nothing left to do.
     await ctx.query(sql`update platform.agreement set state = 'DONE' where county = ${asked.county} and id = ${id}`)
   }
   return ctx.get(sql<Agreement>`select ${columns} from platform.agreement where county = ${asked.county} and id = ${id}`)
 }
 
-/** Whoever asked, in the post they asked in, if they still hold it. They proved who they are when they asked. */
+/** The requester in their original post, if they still hold it. They re-authenticated when they made the request. */
 async function callerOf(ctx: Context, { identity }: Services, { accountId, byName }: Agreement, postId: string): Promise<Caller> {
   const posts = await identity.posts(ctx, accountId)
   return onBehalfOf(
@@ -240,7 +240,7 @@ async function callerOf(ctx: Context, { identity }: Services, { accountId, byNam
   )
 }
 
-/** The caller's wishes in this post that were agreed to and are still to be fetched. @param operation its id */
+/** The caller's requests in this post that are approved but not yet downloaded. @param operation the operation id */
 export const listApproved = (ctx: Context, operation: string) =>
   ctx.query(sql<Pick<Agreement, 'id' | 'about'> & { askedSealed: Buffer }>`
     select id, about, asked_sealed from platform.agreement where county = ${ctx.post.node.county} and account_id = ${ctx.account.id} and post_id = ${ctx.post.id}

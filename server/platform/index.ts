@@ -1,4 +1,4 @@
-/** The platform's door. It knows people, posts, places in a hierarchy, events, jobs, files — and not one word of the field. */
+/** The platform's entry point: accounts, posts, hierarchy nodes, events, jobs and files. It contains no domain concepts. */
 export { type Agreement, decide, listApproved, listAgreements, requireApproval, withdraw } from './approvals.ts'
 export { requireRecentAuth } from './operations/authorize.ts'
 export { type Contributors, isOneOf } from './operations/guards.ts'

@@ -1,4 +1,4 @@
-/** What a module brings to the house. A module that is not in `server/modules.ts` does not exist. */
+/** The interface between modules and the app. Only modules listed in `server/modules.ts` are loaded. */
 import type { Operation } from '#contract/operation'
 import type { VideoEngine } from '#video'
 import type { AuditWatch } from './audit/status.ts'
@@ -22,19 +22,19 @@ import type { Secrets } from './runtime/secrets.ts'
 import type { TableDefinition } from './db/tables.ts'
 import type { Task, TasksOf } from './operations/tasks.ts'
 
-/** What the platform lends to modules when the house is opened. */
+/** The services that the platform passes to modules when the app is created. */
 export interface Services {
   zone: Config['zone']
   identity: Identity
-  /** Absent when no witness secures the audit. */
+  /** Absent when no audit witness is configured. */
   audit: AuditWatch | undefined
   secrets: Secrets
   files: Files
-  /** Rooms with sound and picture. */
+  /** Audio and video rooms. */
   video: VideoEngine
   metrics: Metrics
   hierarchy: Hierarchy
-  /** Text messages, written with the act they belong to. */
+  /** The transactional outbox for text messages. */
   outgoing: SmsOutbox
   /** The operator's own gateway (`SMS_URL`); used while no provider is set on the console. */
   smsUrl: string | undefined
@@ -43,26 +43,26 @@ export interface Services {
   /** Codes and passwords. */
   proofs: Credentials
   log: Logger
-  /** Does another operation inside an open transaction, validated and authorised as a request is. */
+  /** Runs another operation inside an open transaction, validated and authorised as a request is. */
   perform: Perform
   performTogether: PerformTogether
-  /** What waits for the caller, in all their posts. */
+  /** The caller's pending tasks in all their posts. */
   tasks: (ctx: Context) => Promise<Task[]>
-  /** All that this house answers. */
+  /** All operations that this app serves. */
   operations: readonly Operation[]
   demo: boolean
   /** Scheme and host of this platform, for a link that is sent outside a request. */
   origin: () => string
   /** Scheme, host and port of each server that webhooks may go to. */
   webhookOrigins: readonly string[]
-  /** A folder in the machine's memory, for what must never lie on a disk. */
+  /** An in-memory folder for data that must never be written to disk. */
   memoryDir: string
-  /** A folder on the machine's disk, for what must outlive a power cut and not stand in the database. */
+  /** A folder on disk for data that must survive a power cut but stay out of the database. */
   dataDir: string
   exchangeFolders: Config['exchangeFolders']
-  /** The pool of the web side, for followers that read beside requests. */
+  /** The web pool, for subscribers that read outside a request. */
   pool: Pool
-  /** Forgets what is remembered: of one account after a change of its posts or sessions, or all sessions and nodes. Call it by `ctx.after`. */
+  /** Invalidates caches: one account after its posts or sessions change, or all sessions and nodes. Call it through `ctx.after`. */
   forget: (accountId?: string) => void
 }
 
@@ -70,18 +70,18 @@ export interface Module {
   name: string
   tables: readonly TableDefinition[]
   handlers?(services: Services): RouteHandler[]
-  /** Hands to modules before it what they may not import. Called when the house is opened. */
+  /** Registers implementations with earlier modules, which may not import this one. Called when the app is created. */
   provides?(): void
-  /** What every process holds in mind from the start, whatever it does. @returns stops it */
+  /** Loads in-memory state at start-up, in every process. @returns a stop function */
   whileOpen?(services: Services): Promise<() => void>
-  /** What it does beside requests in every process that answers them. @returns stops it */
+  /** Starts background work in every process that serves requests. @returns a stop function */
   whileServing?(services: Services): () => void
   projections?: readonly Projection[]
-  /** What waits for whoever acts in a post. */
+  /** The module's pending tasks for the caller's post. */
   tasks?: TasksOf
   /** What it counts for the overview; each measure is defined in contract/portal/measures.ts. */
   measures?: readonly Counted[]
   jobs?(services: Services): Job[]
-  /** Puts its part of the demo, in the order of the modules; may be run on an empty database only. */
+  /** Seeds the module's demo data, in module order. Only for an empty database. */
   seed?(ctx: Context, services: Services): Promise<void>
 }

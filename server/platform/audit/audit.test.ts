@@ -1,9 +1,8 @@
 /**
- * The audit stays as it was written, or every row that did not is named: against somebody who owns the database and has the platform's keys.
+ * Verification reports every tampered audit row, even if the attacker owns the database and has the platform's keys.
  *
- * Seen to fail: against links and checkpoints kept in the database itself, the attack below was run first. Of 40 rows the newest 3 were cut off together
- * with their links: "37 checked, findings: []". Then one was changed, four removed, one put in, links and checkpoints emptied, and the job ran twice
- * more: "39 checked, findings: []".
+ * A hash chain and checkpoints stored only in the database would not pass: the attacker could cut off the newest rows with their hashes, or
+ * edit rows and have the chain rebuilt.
  */
 import { randomBytes, randomUUID } from 'node:crypto'
 import { mkdtempSync } from 'node:fs'
@@ -61,7 +60,7 @@ afterAll(async () => {
   for (const each of folders) await rm(each, { recursive: true, force: true })
 })
 
-/** Acts written just now, each in a transaction of its own as the platform writes them. @returns their ids in their order */
+/** Writes audit rows, one per transaction as the platform does. @returns their ids in order */
 async function act(count: number): Promise<string[]> {
   const ids = Array.from({ length: count }, () => randomUUID())
   for (const id of ids) {
@@ -74,14 +73,14 @@ async function act(count: number): Promise<string[]> {
   return ids
 }
 
-/** What the platform's worker does all the time. */
+/** Uploads new rows, as the worker does. */
 async function work(): Promise<number> {
   await othersEnded(place.url)
   return uploadAudit(pool, witness)
 }
 
 const verify = (): Promise<AuditReport> => verifyAudit(pool, witness)
-/** Each row that is named, and as what. */
+/** The reported fault for each row id. */
 const named = ({ findings }: AuditReport) => Object.fromEntries(findings.flatMap(({ what, rows }) => rows.map(({ id }) => [id, what])))
 const all = (ids: readonly string[], what: string) => Object.fromEntries(ids.map((id) => [id, what]))
 
@@ -89,7 +88,7 @@ async function remove(ids: readonly string[]): Promise<void> {
   await owner.query('delete from platform.audit where id = any($1)', [ids])
 }
 
-/** Puts a row beside another one, as if it had been written with it. */
+/** Forges a row with the same time and transaction as an existing one. */
 async function putBeside(id: string): Promise<string> {
   const forged = randomUUID()
   await owner.query(
@@ -100,7 +99,7 @@ async function putBeside(id: string): Promise<string> {
   return forged
 }
 
-test('whoever owns the database and has the keys of the platform changes, removes, puts in and cuts off, and each row is named', async () => {
+test('reports every row that the database owner changed, removed, inserted or cut off', async () => {
   const ids: string[] = []
   for (let i = 0; i < 4; i += 1) {
     ids.push(...(await act(10)))
@@ -114,7 +113,7 @@ test('whoever owns the database and has the keys of the platform changes, remove
   await remove(ids.slice(-3))
   await owner.query(`create table platform.other (like platform.witness_end including all); drop table platform.witness_end;
     alter table platform.other rename to witness_end; grant select, insert on platform.witness_end to public`)
-  // The platform goes on as if nothing had happened.
+  // The platform keeps running normally.
   for (let i = 0; i < 3; i += 1) {
     await act(5)
     await work()
@@ -146,15 +145,15 @@ describe('a row', () => {
     ['post_role', `'AUDITOR'`],
     ['county', `'530001'`],
     ['at', `at + interval '1 microsecond'`],
-  ])('whose %s was changed is named', async (column, value) => {
+  ])('whose %s was changed is reported', async (column, value) => {
     const ids = await act(9)
     await work()
     await owner.query(`update platform.audit set ${column} = ${value} where id = $1`, [ids[4]])
     expect(named(await verify())).toEqual({ [ids[4] ?? '']: 'ROW_CHANGED' })
   })
 
-  // Was: a cast gave the table's row another text, and whatever was changed verified as it had been.
-  test('whose text was given another meaning is named all the same, and exchanged columns too', async () => {
+  // A custom cast of the row type could make a changed row produce its original text.
+  test('changed behind a custom text cast is reported, and so are swapped columns', async () => {
     const [id = ''] = await act(1)
     await work()
     await owner.query(`create function public.said(platform.audit) returns text language sql as $$ select 'as it was' $$;
@@ -169,7 +168,7 @@ describe('a row', () => {
     expect(findings).toContainEqual(expect.objectContaining({ what: 'TABLE_CHANGED', strange: ['column post_was', 'column purpose'] }))
   })
 
-  test('of old that says the same after a column was added is sound, and what the new column says is witnessed too', async () => {
+  test('stays valid after a column is added, and changes to the new column are reported', async () => {
     await act(3)
     await work()
     await owner.query('alter table platform.audit add column more text')
@@ -182,7 +181,7 @@ describe('a row', () => {
     await owner.query('alter table platform.audit drop column more')
   })
 
-  test('that was removed and put back is named where it came back changed', async () => {
+  test('that was removed and restored is reported only if it changed', async () => {
     const ids = await act(6)
     await work()
     await owner.query(`create temp table kept as select * from platform.audit where id = any($1)`, [ids.slice(-2)])
@@ -194,7 +193,7 @@ describe('a row', () => {
     expect(named(await verify())).toEqual({ [ids[5] ?? '']: 'ROW_CHANGED' })
   })
 
-  test('that says it was written long before it came is named', async () => {
+  test('with a backdated timestamp is reported', async () => {
     await act(3)
     await work()
     const id = randomUUID()
@@ -207,7 +206,7 @@ describe('a row', () => {
     expect(named(await verify())).toEqual({ [id]: 'ROW_INSERTED' })
   })
 
-  test('of a transaction that there never was is named', async () => {
+  test('with a transaction id that was never assigned is reported', async () => {
     await act(3)
     await work()
     const id = randomUUID()
@@ -220,7 +219,7 @@ describe('a row', () => {
     expect(named(await verify())).toEqual({ [id]: 'ROW_INSERTED' })
   })
 
-  test('put in where the newest had been cut off is named too', async () => {
+  test('inserted where the newest rows were cut off is reported', async () => {
     const ids = await act(6)
     await work()
     const forged = await putBeside(ids[4] ?? '')
@@ -231,7 +230,7 @@ describe('a row', () => {
   })
 })
 
-describe('what is as it should be holds', () => {
+describe('an intact audit log passes verification', () => {
   test('while a transaction is still open, and when it has ended', async () => {
     const insert = `insert into platform.audit (county, id, operation, actor_name, row_count) values ('530000', gen_random_uuid(), 'x.y', '系统', 1)`
     await othersEnded(place.url)
@@ -249,7 +248,7 @@ describe('what is as it should be holds', () => {
     expect(await verify()).toMatchObject({ checked: 2, findings: [], waiting: 0 })
   })
 
-  test('when several workers hand over at once, and when an answer never arrived', async () => {
+  test('after concurrent uploads and a lost response', async () => {
     const lost = new Witness(() => running, secrets)
     lost.append = async (...given) => {
       await Witness.prototype.append.apply(lost, given)
@@ -268,7 +267,7 @@ describe('what is as it should be holds', () => {
     expect(await verify()).toMatchObject({ checked: 70, findings: [] })
   })
 
-  test('after the witness was away, and after it was killed in the middle of writing', async () => {
+  test('after a witness outage and a partial journal write', async () => {
     await act(5)
     await work()
     await running.close()
@@ -281,7 +280,7 @@ describe('what is as it should be holds', () => {
     expect(await verify()).toMatchObject({ checked: 10, findings: [] })
   })
 
-  test('with a new witness, which takes everything from the beginning', async () => {
+  test('with a new witness, once the replacement is explained', async () => {
     await act(5)
     await work()
     await keepEnd()
@@ -289,14 +288,14 @@ describe('what is as it should be holds', () => {
     await rm(folder, { recursive: true })
     running = await openWitness({ folder, host: '127.0.0.1', port: 0 })
     expect(await work()).toBe(5)
-    // What the one before had seen is not in its journal, until whoever keeps it says that this is meant to be.
+    // The previous witness's checkpoint is reported as missing until the operator explains it.
     expect(await verify()).toMatchObject({ checked: 5, findings: [{ what: 'JOURNAL_REPLACED', from: 6, to: 6 }] })
     await appendFile(join(folder, 'explained.jsonl'), `${JSON.stringify({ from: 6, to: 6, why: '换了见证方' })}\n`)
     expect(await verify()).toMatchObject({ checked: 5, findings: [] })
   })
 })
 
-/** As the platform does now and then. */
+/** Stores a checkpoint, as the worker does periodically. */
 async function keepEnd(): Promise<void> {
   const { number, hash, at, signature } = await witness.end()
   await owner.query(`insert into platform.witness_end values ($1, $2, decode($3, 'hex'), $4, decode($5, 'base64'))`, [
@@ -308,10 +307,10 @@ async function keepEnd(): Promise<void> {
   ])
 }
 
-test('an older state that was restored is told, and holds once whoever keeps the witness has explained it', async () => {
+test('a restored backup is reported until the witness’s operator explains it', async () => {
   const ids = await act(10)
   await work()
-  // What a restored backup looks like: the newest rows are gone, and what is written then has numbers of transactions that were there before.
+  // Simulates a restore: the newest rows are gone, and new rows reuse their transaction ids.
   const { rows } = await owner.query<{ transaction: string }>('select transaction::text from platform.audit where id = $1', [ids[8]])
   await remove(ids.slice(7))
   const [since = ''] = await act(1)
@@ -328,7 +327,7 @@ test('an older state that was restored is told, and holds once whoever keeps the
 })
 
 describe('a witness', () => {
-  test('whose journal was shortened is told of, by the ends it had signed', async () => {
+  test('with a truncated journal is detected by its signed checkpoints', async () => {
     await act(5)
     await work()
     await cp(join(folder, 'journal'), join(folder, 'journal.before'))
@@ -340,23 +339,23 @@ describe('a witness', () => {
     await cp(join(folder, 'journal.before'), join(folder, 'journal'))
     running = await openWitness({ folder, host: '127.0.0.1', port: 0 })
     expect((await verify()).findings).toMatchObject([{ what: 'JOURNAL_REPLACED', from: number }])
-    // Handed over anew, the rows are there again, but not the journal that was signed.
+    // Uploading again restores the rows, but not the journal that was signed.
     await work()
     expect((await verify()).findings).toMatchObject([{ what: 'JOURNAL_REPLACED', from: number }])
     await owner.query('truncate platform.witness_end')
     expect((await verify()).findings).toEqual([])
-    // From paper.
+    // A checkpoint that was kept on paper.
     expect((await verifyAudit(pool, witness, { known: [{ number, hash }] })).findings).toMatchObject([{ what: 'JOURNAL_REPLACED' }])
   })
 
-  test('that is not the one that was named is not believed', async () => {
+  test('with a key other than the configured one is rejected', async () => {
     const other = await openWitness({ folder: mkdtempSync(join(tmpdir(), 'yigongli-witness-')), host: '127.0.0.1', port: 0 })
     const mistaken = new Witness(() => ({ url: other.url, publicKey: running.publicKey }), secrets)
     await expect(verifyAudit(pool, mistaken)).rejects.toMatchObject({ code: 'NOT_KNOWN' })
     await other.close()
   })
 
-  test('takes nothing from a platform it does not know', async () => {
+  test('rejects uploads from an unknown platform', async () => {
     await act(5)
     await work()
     const stranger = new Witness(() => running, readSecrets(undefined, mkdtempSync(join(tmpdir(), 'yigongli-keys-'))))
@@ -366,7 +365,7 @@ describe('a witness', () => {
     expect(await work()).toBe(1)
   })
 
-  test('goes on listening to a platform whose key was changed, and whose old one is gone later', async () => {
+  test('accepts uploads after the platform rotates its key and removes the old one', async () => {
     await act(1)
     await work()
     const keys = readKeys(undefined, keyFolder)
@@ -379,7 +378,7 @@ describe('a witness', () => {
   })
 })
 
-test('neither the web nor the jobs may change what is written down', async () => {
+test('the web and worker roles cannot change events, audit rows or checkpoints', async () => {
   for (const wall of ['app', 'jobs'] as const) {
     const client = new pg.Client({ connectionString: place.url, options: `-c role=yigongli_${wall}` })
     await client.connect()

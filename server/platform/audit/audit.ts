@@ -1,11 +1,14 @@
-/** The audit as it is read: one row for each act, written in its transaction (../db/context.ts), secured afterwards by the witness (witnessWorker.ts). */
+/**
+ * Reads the audit log. Each action writes one row in its own transaction (../db/context.ts); the row is later uploaded to the external
+ * audit witness (witnessWorker.ts).
+ */
 import type { Row } from '#witness'
 import type { Context } from '../db/context.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
 
-/** What somebody did to a subject in one day, however often. */
+/** All accesses to a subject by one person, with one operation, on one day. */
 interface Look {
-  /** The last one. */
+  /** Id of the latest audit row. */
   id: string
   at: string
   times: number
@@ -16,8 +19,8 @@ interface Look {
 }
 
 /**
- * Who else looked at the caller's own record, newest first: one row for a person, an act and a day, so that a hundred harmless looks do not push out
- * the one that matters.
+ * Other people's accesses to the caller's record, newest first. Grouped by person, operation and day, so that many harmless reads cannot
+ * push an important one off the list.
  */
 export async function listAccessLog(ctx: Context, county: string, subjectId: string): Promise<Look[]> {
   return ctx.query(sql<Look>`
@@ -30,22 +33,22 @@ export async function listAccessLog(ctx: Context, county: string, subjectId: str
 }
 
 /**
- * SQL: everything a row says, as PostgreSQL writes a row, without what is empty at its end: a column that is added later is covered too, and old rows,
- * where it is empty, still say the same. Texts are quoted there, so no two rows say the same; moments stand in the time zone of our connections.
- * Column by column: what the table's own row says as text can be given another meaning by whoever owns it.
+ * SQL: an audit row in PostgreSQL's row text format, without trailing nulls. A column added later is covered, while old rows keep their
+ * text. Strings are quoted, so the text is unambiguous; timestamps use the connection's time zone. It is built column by column because the
+ * table's owner could redefine the cast from the table's row type to text.
  */
 const said = sql`rtrim(row(a.*)::text, ',)')`
 
-/** SQL: where a row stands in the order of commits and when it says it was written, as an entry of the journal begins. */
+/** SQL: the header of a journal entry: the row's position in commit order and its timestamp. */
 const head = sql`xid8send(a.transaction) || uuid_send(a.id) || int8send((extract(epoch from a.at) * 1000)::bigint)`
 
-/** SQL: a row as an entry of the journal. The hash is made by the database, which had the row in its hands anyway. */
+/** SQL: a row as a journal entry. The database computes the hash, since it controls the row until the upload anyway. */
 export const entryOfRow: RawBuilder<Buffer> = sql<Buffer>`${head} || sha256(convert_to(${said}, 'UTF8'))`
 
-/** SQL: a row from which we make the entry ourselves: asked for the hash, a database that was tampered with could give the one we expect. */
+/** SQL: a row for the verifier to hash itself, because a compromised database could return the expected hash. */
 export const rowToVerify: RawBuilder<Row> = sql<Row>`encode(${head}, 'hex') as head, ${said} as said`
 
-/** Where a row stands in the order of commits. */
+/** A row's position in commit order. */
 export interface Place {
   transaction: string
   id: string
@@ -53,6 +56,6 @@ export interface Place {
 
 export const beginning: Place = { transaction: '0', id: '00000000-0000-0000-0000-000000000000' }
 
-/** SQL: does row `a` come after this place? */
+/** SQL: does row `a` come after this position? */
 export const comesAfterPlace = ({ transaction, id }: Place): RawBuilder<boolean> =>
   sql<boolean>`(a.transaction, a.id) > (${transaction}::xid8, ${id}::uuid)`

@@ -1,19 +1,19 @@
-/** The audit and the journal of the witness side by side, both in the order of commits. */
+/** Compares the audit log with the witness's journal, both in commit order. */
 import { encodeRows, Entry, entryBytes, isSealed, type Row } from '#witness'
 import { beginning, comesAfterPlace, type Place, rowToVerify } from './audit.ts'
 import type { Findings } from './findings.ts'
 import { transact } from '../db/transact.ts'
 import { type Pool, type RawBuilder, sql } from '../db/database.ts'
 
-/** A row is written right before its commit and handed over soon after; one that says it is older by so much was not written by the platform. */
+/** Rows are written just before commit and uploaded soon after. A row backdated by more than this did not come from the platform. */
 const lateMilliseconds = 600_000
-/** So long a journal may be empty beside an audit that is not. */
+/** How long the journal may stay empty while the audit log has rows. */
 const emptyMilliseconds = 30_000
 const pageRows = 8192
 
 export const read = <T>(pool: Pool, query: RawBuilder<T>): Promise<T[]> => transact(pool, (ctx) => ctx.query(query), { reads: true })
 
-/** The audit page by page, as entries like those of the journal. */
+/** Reads the audit log page by page, encoded as journal entries. */
 class Stored {
   readonly #pool: Pool
   #page: Buffer = Buffer.alloc(0)
@@ -26,7 +26,7 @@ class Stored {
     this.#pool = pool
   }
 
-  /** Goes on to the next row. @returns something to wait for only where a page ends */
+  /** Moves to the next row. @returns a promise only when the next page must be loaded */
   advance(): Promise<void> | undefined {
     this.next = this.#index * entryBytes < this.#page.length ? new Entry(this.#page, this.#index) : undefined
     this.#index += 1
@@ -55,16 +55,16 @@ export class Comparison {
   readonly #pool: Pool
   readonly #findings: Findings
   readonly #stored: Stored
-  /** Rows that the journal does not have where they stand. It may have them further on, when an older state of the database had been restored. */
+  /** Rows missing from the journal at their position. They may appear later in it if a database backup was restored. */
   readonly #unknown = new Map<string, Entry>()
-  /** Rows that came ahead of their order, are as they were, and have not come in it yet. */
+  /** Unchanged rows that were uploaded early and have not yet appeared in commit order. */
   readonly #ahead = new Set<string>()
-  /** The furthest place so far, and that of the last row. */
+  /** The highest position so far, and the position of the last row. */
   #furthest: Buffer = Buffer.alloc(0)
   #last: Buffer = Buffer.alloc(0)
-  /** Rows that say they are older had all been handed over before. */
+  /** All rows with an earlier timestamp were already uploaded. */
   #completeUntil = 0
-  /** Number of the last row that is still there. */
+  /** Journal number of the last row that still exists. */
   #standing = 0
   /** Rows that were compared. */
   checked = 0
@@ -80,9 +80,9 @@ export class Comparison {
   }
 
   /**
-   * Compares what was handed over together.
-   * @param previous the mark before, empty at the beginning
-   * @param first number of the first row
+   * Compares one uploaded batch.
+   * @param previous the mark that closed the previous batch; empty for the first
+   * @param first journal number of the first row
    */
   async portion(previous: Buffer, rows: Buffer, mark: Entry, first: number): Promise<void> {
     const count = rows.length / entryBytes
@@ -99,13 +99,13 @@ export class Comparison {
     if (late.length > 0) await this.#compareLate(late)
     this.checked += count
     const { goesOnAfter, completeUntil, receivedAt } = mark.mark
-    // The platform went on there because what followed was gone.
+    // The uploader resumed at `goesOnAfter` because the rows after it were gone.
     this.#findings.cutOff(goesOnAfter, first)
-    // Whoever has the platform's keys may say anything; what lies ahead would make all that follows look late.
+    // Capped: an attacker with the platform's keys could send a future time, which would make all later rows look backdated.
     this.#completeUntil = Math.max(this.#completeUntil, Math.min(completeUntil, receivedAt + lateMilliseconds))
   }
 
-  /** Looks at what comes after the journal, and at what is left over. @returns rows that were written just now and not handed over yet */
+  /** Checks unmatched rows and those after the journal's end. @returns the count of recent rows not yet uploaded */
   async finish(): Promise<number> {
     this.#findings.cutOff(this.#standing, Number.POSITIVE_INFINITY)
     const recent = Date.now() - (this.checked === 0 ? emptyMilliseconds : lateMilliseconds)
@@ -114,7 +114,7 @@ export class Comparison {
       if (row.place.compare(this.#last) > 0 && row.at > recent) waiting += 1
       else this.#findings.add('ROW_INSERTED', null, row)
     }
-    // No transaction has a number that was not given out yet.
+    // A genuine row cannot have a transaction id that is not assigned yet.
     const [now] = await read(this.#pool, sql<{ next: string }>`select pg_snapshot_xmax(pg_current_snapshot())::text as next`)
     for (let row = this.#stored.next; row !== undefined; row = this.#stored.next) {
       if (this.#ahead.has(row.id)) this.checked += 1
@@ -132,7 +132,7 @@ export class Comparison {
     for (let row = stored.next; row !== undefined; row = stored.next) {
       const order = row.place.compare(entry.place)
       if (order > 0) break
-      // A copy, so that its whole page need not be kept.
+      // Copied, so that the page buffer can be freed.
       if (order < 0) this.#unknown.set(row.id, new Entry(Buffer.from(row.bytes), 0))
       else this.#judge(row, entry, number)
       const reading = stored.advance()
@@ -150,7 +150,7 @@ export class Comparison {
     else this.#findings.sound = number
   }
 
-  /** Rows that were handed over after others of a later place: written after an older state was restored, or put in where rows had been cut off. */
+  /** Checks rows uploaded after rows of a later position: written after a restore, or inserted where rows had been cut off. */
   async #compareLate(late: readonly Numbered[]): Promise<void> {
     const there = await this.#find(late)
     for (const { entry, number } of late) {
@@ -162,7 +162,7 @@ export class Comparison {
     }
   }
 
-  /** Rows that were handed over while a transaction before them was still open. What was done to them until their turn came shows only here. */
+  /** Checks rows uploaded early, behind an open transaction. Only this detects changes made before their in-order upload. */
   async #compareAhead(rows: Buffer, first: number): Promise<void> {
     const entries = Array.from({ length: rows.length / entryBytes }, (_, i) => ({ entry: new Entry(rows, i), number: first + i }))
     const there = await this.#find(entries)
@@ -174,7 +174,7 @@ export class Comparison {
     }
   }
 
-  /** The rows of these entries that are still where they stood, by id. */
+  /** The rows of these entries that still exist at the same position, by id. */
   async #find(entries: readonly Numbered[]): Promise<Map<string, Entry>> {
     const rows = await read(
       this.#pool,

@@ -1,16 +1,16 @@
 /**
- * Rows whose turn has not come, because a transaction before them stays open. Whoever owns the database may leave one open for a night: what is written
- * meanwhile would be theirs to change, and the witness would get it as they left it. So it is handed over as soon as it is seen, and once more in its
- * order; both must be what stands in the audit.
+ * Audit rows that are committed but blocked behind an older open transaction. The database owner could leave one open overnight and change
+ * those rows before the witness sees them. So they are uploaded as soon as they are visible, and again in commit order; both entries must
+ * match the audit log.
  *
- * Transactions of the platform are short, and nothing is handed over twice for them: one counts as staying open when it was so the last time already.
+ * The platform's own short transactions cause no double upload: a transaction counts only if it was already open at the previous poll.
  */
 import { Entry, entryBytes, mostRows } from '#witness'
 import { beginning, comesAfterPlace, entryOfRow, type Place } from './audit.ts'
 import { transact } from '../db/transact.ts'
 import { type Pool, type RawBuilder, sql } from '../db/database.ts'
 
-/** What PostgreSQL writes for a snapshot: all before `min` have ended, none from `max` on has begun. */
+/** Parses a PostgreSQL snapshot: all transactions before `min` have ended, and none from `max` on is visible. */
 const boundsOf = (snapshot: string) => {
   const [min = '0', max = '0'] = snapshot.split(':')
   return { min: BigInt(min), max: BigInt(max) }
@@ -18,11 +18,11 @@ const boundsOf = (snapshot: string) => {
 
 export class AheadOfOrder {
   readonly #pool: Pool
-  /** The snapshot of the last time. */
+  /** The snapshot of the previous poll. */
   #last = '1:1:'
-  /** What was visible in this one has been handed over, in one way or the other. */
+  /** All rows visible in this snapshot have been uploaded, early or in order. */
   #done = '1:1:'
-  /** What is being handed over in several portions: everything visible in this snapshot, and up to where it has come. */
+  /** A multi-batch upload in progress: its snapshot and the position reached. */
   #under: { snapshot: string; after: Place } | undefined
 
   constructor(pool: Pool) {
@@ -30,9 +30,9 @@ export class AheadOfOrder {
   }
 
   /**
-   * Rows to be handed over now, as entries, at most `mostRows`.
-   * @param snapshot of now
-   * @param areWaiting are there rows whose turn has not come?
+   * The entries to upload now, at most `mostRows`.
+   * @param snapshot the current snapshot
+   * @param areWaiting whether any rows are blocked
    */
   async next(snapshot: string, areWaiting: boolean): Promise<Buffer> {
     const staysOpen = boundsOf(snapshot).min < boundsOf(this.#last).max
@@ -48,7 +48,7 @@ export class AheadOfOrder {
     return rows ?? Buffer.alloc(0)
   }
 
-  /** The witness has them. */
+  /** Records that the witness accepted these rows. */
   taken(rows: Buffer): void {
     if (this.#under === undefined) return
     const { transaction, id } = new Entry(rows, rows.length / entryBytes - 1)
@@ -62,7 +62,7 @@ export class AheadOfOrder {
   }
 }
 
-/** Rows that are visible in one snapshot and were not in the other, and whose turn had not come. Each part finds its rows by the index. */
+/** SQL: blocked rows that are visible in `snapshot` but not in `before`. Each half of the union uses the index. */
 function newIn(snapshot: string, before: string, after: Place): RawBuilder<{ rows: Buffer | null }> {
   const part = (which: RawBuilder<boolean>) => sql`(
     select ${entryOfRow} as entry, a.transaction, a.id from platform.audit a

@@ -1,11 +1,13 @@
-/** What verifying the audit finds: rows that are not as they were written, told together where nothing sound stands between them. */
+/** Findings of audit verification. Faulty rows with no intact row between them are grouped into one finding. */
 import type { Entry } from '#witness'
 
 /**
- * `ROW_CUT_OFF`: removed while it was among the newest, as when an older state of the database was restored · `ROW_INSERTED`: put in where others
- * stand or had stood, or saying it is older than it is · `JOURNAL_CHANGED`: the journal is not what its marks stand for · `JOURNAL_REPLACED`: it no
- * longer holds what it held at an end that the witness, or the one before it, had signed · `NOT_WITNESSED`: written long ago and not handed over yet ·
- * `TABLE_CHANGED`: something at the table, or code in the database, could hide rows or keep them from being written.
+ * - `ROW_CUT_OFF`: removed while among the newest rows, for example by restoring a backup.
+ * - `ROW_INSERTED`: inserted among or in place of other rows, or backdated.
+ * - `JOURNAL_CHANGED`: the journal does not match the hashes in its marks.
+ * - `JOURNAL_REPLACED`: the journal lacks a checkpoint signed by this or a previous witness.
+ * - `NOT_WITNESSED`: written long ago and still not uploaded.
+ * - `TABLE_CHANGED`: a table change or database code could hide rows or suppress their insertion.
  */
 export type AuditFault =
   | 'ROW_CHANGED'
@@ -24,13 +26,13 @@ export interface AuditFinding {
   to: number | null
   /** How many rows, or 1 for the journal itself. */
   count: number
-  /** The rows, `mostNamed` of them at most, and when they say they were written. */
+  /** At most `mostNamed` of the rows, with their claimed timestamps. */
   rows: { id: string; transaction: string; at: string }[]
-  /** What does not belong to the table or the database, in PostgreSQL's words. */
+  /** Unexpected database objects, as PostgreSQL names them. */
   strange?: string[]
 }
 
-/** Numbers of the journal that whoever keeps the witness has explained: a restored backup, rows whose time to be kept had ended. */
+/** A range of journal numbers that the witness's operator has explained, such as a restored backup or rows past their retention. */
 export interface Explained {
   from: number
   to: number
@@ -38,19 +40,19 @@ export interface Explained {
 
 const mostNamed = 1000
 
-/** A changed row is never explained: nobody has a reason to change one. */
+/** A changed row cannot be explained: there is no legitimate reason to change one. */
 const explainable: readonly AuditFault[] = ['ROW_REMOVED', 'ROW_INSERTED', 'JOURNAL_REPLACED']
 
-/** @param strange what does not belong to the table of the audit or to the database */
+/** @param strange unexpected objects on the audit table or in the database */
 export const tableChanged = (strange: string[]): AuditFinding[] =>
   strange.length === 0 ? [] : [{ what: 'TABLE_CHANGED', from: null, to: null, count: strange.length, rows: [], strange }]
 
 export class Findings {
   readonly #found: (AuditFinding & { sound: number })[] = []
   readonly #explained: readonly Explained[]
-  /** Rows that would be findings and are explained. */
+  /** Count of faulty rows covered by an explanation. */
   explained = 0
-  /** Number of the last row that is as it was. */
+  /** Journal number of the last intact row. */
   sound = 0
 
   constructor(explained: readonly Explained[]) {
@@ -73,7 +75,7 @@ export class Findings {
       finding.rows.push({ id: row.id, transaction: row.transaction, at: new Date(row.at).toISOString() })
   }
 
-  /** Rows that were removed between these numbers, both left out, had been the newest then. */
+  /** Reclassifies rows removed between these numbers (exclusive) as cut off: they were the newest at the time. */
   cutOff(after: number, before: number): void {
     for (let i = this.#found.length - 1; i >= 0; i -= 1) {
       const finding = this.#found[i]

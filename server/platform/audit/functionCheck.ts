@@ -1,6 +1,6 @@
 /**
- * Code that runs inside the database. Whoever owns it can make a function or a trigger that deletes audit rows in the transaction that wrote them:
- * the witness never learns of them. So every function must be word for word in the migrations of the platform or of its queue.
+ * Checks code that runs inside the database. Its owner could add a function or trigger that deletes audit rows in the transaction that
+ * wrote them, unseen by the witness. So every function must exactly match the migrations of the app or its job queue.
  */
 import { readdir, readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
@@ -14,7 +14,7 @@ const folders = [
   join(dirname(createRequire(import.meta.url).resolve('graphile-worker')), '../sql'),
 ]
 
-/** The bodies of functions as the migrations write them, by name; where one was made anew, the last. */
+/** Function bodies from the migrations, by name; the last definition wins. */
 async function readMigrated(): Promise<ReadonlyMap<string, string>> {
   const bodies = new Map<string, string>()
   for (const folder of folders) {
@@ -28,16 +28,16 @@ async function readMigrated(): Promise<ReadonlyMap<string, string>> {
   return bodies
 }
 
-/** PostgreSQL's own functions that may change something and are not written in C. */
+/** Built-in PostgreSQL functions that are volatile and not written in C. */
 const ownVolatile = ['pg_sleep_for', 'pg_sleep_until', 'pg_relation_size']
 
 let migrated: Promise<ReadonlyMap<string, string>> | undefined
 
-/** Functions, triggers, event triggers and rules that no migration made, in PostgreSQL's words. Functions in C that came with an extension are left out. */
+/** Names the functions, triggers, event triggers and rules that no migration created. Ignores the C functions of extensions. */
 export async function listUnexpectedCode(ctx: Context): Promise<string[]> {
   migrated ??= readMigrated()
   const bodies = await migrated
-  // PostgreSQL's own have numbers below 16384. One of them that was made anew keeps its number, but only those in `ownVolatile` write anything in SQL.
+  // Built-ins have OIDs below 16384, even when replaced. But only those in `ownVolatile` should be volatile SQL, and so able to write.
   const functions = await ctx.query(sql<{ what: string; name: string; body: string }>`
     select 'function ' || p.oid::regprocedure as what, p.pronamespace::regnamespace || '.' || p.proname as name, p.prosrc as body
     from pg_proc p join pg_language l on l.oid = p.prolang

@@ -1,6 +1,5 @@
 /**
- * What the auditor sees of the witness, and verifying beside everything else. What is found is kept by the witness, where the owner of the database
- * cannot tidy it up.
+ * Witness status for the auditor, and background verification. The witness stores the findings, so the database owner cannot erase them.
  */
 import type { Logger } from 'pino'
 import type { Pool } from '../db/database.ts'
@@ -8,7 +7,7 @@ import type { Secrets } from '../runtime/secrets.ts'
 import { type AuditReport, verifyAudit } from './verify.ts'
 import { bareKey, type JournalEnd, type Witness } from './witnessClient.ts'
 
-/** Findings that are kept, and rows named for each; `npm run audit:verify` names more. */
+/** Maximum findings stored, and rows listed per finding; `npm run audit:verify` lists more. */
 const mostKept = 100
 
 /** The end of the journal with both signatures, to be kept on paper. */
@@ -32,18 +31,18 @@ export class AuditWatch {
     this.#log = log
   }
 
-  /** How far verifying has come in this process; undefined when none is under way. */
+  /** Progress of verification in this process; undefined when none is running. */
   get verifying(): { done: number; of: number } | undefined {
     return this.#verifying
   }
 
-  /** Where the journal ends, and what verifying found, the newest first. @throws WitnessProblem */
+  /** The journal's end and the verification reports, newest first. @throws WitnessError */
   async look(): Promise<{ end: SignedEnd; reports: AuditReport[] }> {
     const [end, { reports }] = await Promise.all([this.#witness.end(), this.#witness.reports()])
     return { end: this.#signed(end), reports: reports as AuditReport[] }
   }
 
-  /** Begins to verify, unless it is under way. */
+  /** Starts verification unless it is already running. */
   verify(): void {
     if (this.#verifying !== undefined) return
     this.#verifying = { done: 0, of: 0 }

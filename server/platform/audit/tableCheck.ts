@@ -1,19 +1,19 @@
 /**
- * The table of the audit as the migrations made it. Whoever owns the database can leave each row as it was and still deceive: with a policy that hides rows
- * from the auditor's page and not from verifying, or with code that lets some never be written (functionCheck.ts).
+ * Checks that the audit table matches its migrations. The database owner can deceive without changing a row: with a policy that hides rows
+ * from the auditor's page but not from verification, or with code that suppresses inserts (functionCheck.ts).
  */
 import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
 import { listUnexpectedCode } from './functionCheck.ts'
 
-/** Columns that are given something by themselves, and what. */
+/** The expected column defaults. */
 const defaults = { at: 'platform.moment()', transaction: 'pg_current_xact_id()' }
 
-/** In their order: exchanged names would make every row say something else, whose bytes are as they were. */
+/** The expected column order. Swapping two names would change every row's meaning without changing its bytes. */
 const columns =
   'county id at operation account_id actor_name post_id post_role purpose subject_id row_count transaction post_node_id'.split(' ')
 
-/** What does not belong to the table, and code in the database that no migration made, in PostgreSQL's words: `policy x`, `function y()`. Empty when all is well. */
+/** Unexpected objects on the table and code that no migration created, such as `policy x` or `function y()`. Normally empty. */
 export async function listUnexpectedObjects(ctx: Context): Promise<string[]> {
   const rows = await ctx.query(sql<{ what: string }>`
     with audit as (select * from pg_class where oid = 'platform.audit'::regclass),

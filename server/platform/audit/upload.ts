@@ -1,10 +1,10 @@
 /**
- * Hands the audit to the witness: what was committed after the last row it has, in the order of commits, never passing a transaction that is still open
- * (as ../events/projections.ts). Rows behind one that stays open are handed over ahead of their order (earlyRows.ts). Where the last row stands is asked of the
- * witness and not remembered in the database, so whoever owns the database cannot make it begin anew. When rows at the end are gone, because somebody
- * removed them or an older state was restored, it goes on after the last one that is still there and says so; the journal keeps what was.
+ * Uploads new audit rows to the witness in commit order, never passing an open transaction (like ../events/projections.ts). Rows blocked
+ * behind a long transaction are uploaded early (earlyRows.ts). The cursor comes from the witness, so the database owner cannot reset it. If
+ * the newest rows are gone (deleted, or lost in a restore), the upload resumes after the last remaining row and reports that position; the
+ * journal keeps the old entries.
  *
- * Several workers may do this at once: the witness takes each portion from one of them only, and the others rest.
+ * Several workers may run at once: the witness accepts each batch from only one, and the others back off.
  */
 import { Entry, entryBytes, mostRows } from '#witness'
 import { AheadOfOrder } from './earlyRows.ts'
@@ -14,24 +14,24 @@ import { transact } from '../db/transact.ts'
 import { type Pool, sql } from '../db/database.ts'
 import type { JournalEnd, Witness } from './witnessClient.ts'
 
-/** So often the end of the journal is signed anew, also when nothing happens. */
+/** Interval at which the journal's end is signed again, even without new rows. */
 export const statedMilliseconds = 600_000
 
-/** Rows of transactions that cannot be handed over yet because of one before them; of more it is not asked how old they are. */
+/** Maximum number of blocked rows whose age is checked. */
 const mostWaiting = 1000
 
-/** Up to where the witness has the audit, in the order of commits. */
+/** The upload cursor, in commit order. */
 interface Reached extends Place {
   /** Number of the journal's end. */
   end: number
-  /** Number of the last row that is still here. */
+  /** Journal number of the last row that is still in the database. */
   row: number
 }
 
-/** Asks the witness for its end, and goes back from there to the last row that is still here. Rows that came ahead of the order say nothing about it. */
+/** Searches backwards from the journal's end for the last row still in the database. Ignores rows that were uploaded early. */
 async function findReached(pool: Pool, witness: Witness): Promise<Reached> {
   const { number: end } = await witness.end()
-  // Of the mark that was passed last, which stands after its rows.
+  // Taken from the last mark seen; a mark follows the rows of its batch.
   let isAhead = false
   for (let until = end; until > 0; until -= mostRows) {
     const from = Math.max(0, until - mostRows)
@@ -54,7 +54,7 @@ const findLastHere = (ctx: Context, rows: readonly (Place & { number: number })[
     from unnest(${rows.map((r) => r.transaction)}::xid8[], ${rows.map((r) => r.id)}::uuid[], ${rows.map((r) => r.number)}::bigint[]) as e(transaction, id, number)
     join platform.audit a on a.transaction = e.transaction and a.id = e.id order by e.number desc limit 1`)
 
-/** What comes after this place and has ended. @returns undefined when the row at this place is gone */
+/** Reads the next unblocked rows after the cursor. @returns undefined when the row at the cursor is gone */
 async function readNext(pool: Pool, reached: Reached) {
   return transact(
     pool,
@@ -84,22 +84,22 @@ async function readNext(pool: Pool, reached: Reached) {
 }
 
 interface Step {
-  /** How many rows were handed over in their order, and how many ahead of it. */
+  /** Rows uploaded in commit order, and rows uploaded early. */
   rows: number
   ahead: number
-  /** There may be more to hand over already. */
+  /** More rows may be ready to upload. */
   isMore: boolean
-  /** Of the journal, when something was added. */
+  /** The journal's new end, if anything was appended. */
   end?: JournalEnd
 }
 
-/** Hands over one portion after another, and knows from one to the next how far it has come. */
+/** Uploads batch by batch and caches the cursor between batches. */
 export class AuditUploader {
   readonly #pool: Pool
   readonly #witness: Witness
   readonly #aheadOfOrder: AheadOfOrder
   #reached: Reached | undefined
-  /** When the last portion was taken. */
+  /** When the witness accepted the last batch. */
   #tookAt = 0
 
   constructor(pool: Pool, witness: Witness) {
@@ -109,12 +109,12 @@ export class AuditUploader {
   }
 
   /**
-   * Hands over what has ended since, at most `mostRows`, and as many that wait for a transaction that was already open the last time.
-   * @throws WitnessProblem
+   * Uploads at most `mostRows` new rows, and as many again that are blocked by a transaction already open at the previous step.
+   * @throws WitnessError
    */
   async step(): Promise<Step> {
     const reached = this.#reached ?? (await findReached(this.#pool, this.#witness))
-    // Found anew after any trouble: it may have been taken although no answer came.
+    // Reload the cursor after any error: the witness may have accepted a batch whose response was lost.
     this.#reached = undefined
     const next = await readNext(this.#pool, reached)
     if (next === undefined) return this.step()
@@ -126,7 +126,7 @@ export class AuditUploader {
       end = await this.#witness.append(rows, { after: reached.end, goesOnAfter: reached.row, completeUntil })
       reached.end = end.number
     }
-    // The mark of the portion stands after its rows.
+    // A batch's mark follows its rows.
     if (last !== undefined) Object.assign(reached, { transaction: last.transaction, id: last.id, row: reached.end - 1 })
 
     const isMore = count === mostRows
@@ -147,7 +147,7 @@ export class AuditUploader {
   }
 }
 
-/** Hands over everything that has ended. @returns how many rows */
+/** Uploads all rows that no open transaction blocks. @returns their count */
 export async function uploadAudit(pool: Pool, witness: Witness): Promise<number> {
   const handing = new AuditUploader(pool, witness)
   let sum = 0

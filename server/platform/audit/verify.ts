@@ -1,6 +1,6 @@
 /**
- * Verifying begins at the witness: its journal is read from the beginning and compared with the audit, row by row. The journal is checked too: each of its
- * marks must stand for what is before it, and the ends that were signed earlier, by this witness or one before it, must still be in it.
+ * Audit verification: reads the witness's journal from the start and compares it with the audit log row by row. It also checks the journal:
+ * each mark must match the entries before it, and the checkpoints of this and previous witnesses must still be present.
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import { Entry, entryBytes } from '#witness'
@@ -13,41 +13,41 @@ import { endsToHold, genuine } from './checkpoints.ts'
 import type { Witness } from './witnessClient.ts'
 
 export interface AuditReport {
-  /** When verifying began. */
+  /** When verification started. */
   at: string
   /** Rows of the journal that were compared. */
   checked: number
   /** Where the journal ended. */
   end: KnownEnd
   findings: AuditFinding[]
-  /** Rows that are missing or came late, and are explained by whoever keeps the witness. */
+  /** Missing or late rows that the witness's operator has explained. */
   explained: number
-  /** Written just now and not handed over yet. */
+  /** Recent rows that are not uploaded yet. */
   waiting: number
 }
 
-/** An end of the journal as it was signed earlier; the hash is hexadecimal. */
+/** A checkpoint: a journal end that was signed earlier. The hash is hexadecimal. */
 export interface KnownEnd {
   number: number
   hash: string
 }
 
 interface VerifyOptions {
-  /** Ends from the log or from paper, beside those that the database keeps. */
+  /** Checkpoints from the log or from paper, in addition to those in the database. */
   known?: readonly KnownEnd[]
-  /** Rests so many times as long as it worked, for whoever else needs the processor. Default: not at all. */
+  /** Ratio of sleep time to work time, to leave CPU for other work. Default: 0. */
   restsAsLong?: number
-  /** Told now and then how many entries of how many are done. */
+  /** Called periodically with the number of entries done and the total. */
   progress?: (done: number, of: number) => void
 }
 
-/** @throws WitnessProblem when the witness cannot be asked */
+/** @throws WitnessError when a request to the witness fails */
 export async function verifyAudit(pool: Pool, witness: Witness, options: VerifyOptions = {}): Promise<AuditReport> {
   const { known = [], restsAsLong = 0, progress } = options
   const at = new Date().toISOString()
   const { number: end, hash } = await witness.end()
   const { explained } = await witness.reports()
-  // First the table itself and the code in the database: no comparison shows what is hidden from others, or never written.
+  // Check the table and database code first: comparing rows cannot detect hidden rows or suppressed inserts.
   const changed = tableChanged(await transact(pool, listUnexpectedObjects, { reads: true }))
   const findings = new Findings(explained)
   const comparison = new Comparison(pool, findings)
@@ -68,7 +68,7 @@ export async function verifyAudit(pool: Pool, witness: Witness, options: VerifyO
       mark = entry
       start = i + 1
     }
-    // There is a mark among so many, or the journal is none.
+    // A valid journal has at least one mark per page.
     if (start === 0) break
     after += start
     progress?.(after, end)

@@ -1,10 +1,12 @@
-/** The witness as the platform speaks to it: a program of its own, best on a machine of its own, that keeps the journal of the audit (witness/serve.ts). */
+/**
+ * Client of the external audit witness (witness/serve.ts): a separate program, ideally on its own machine, that stores the audit journal.
+ */
 import { entryBytes, isSigned, toSign } from '#witness'
 import type { Explained } from './findings.ts'
 import { assertNoTransaction } from '../db/transact.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 
-/** Where the witness answers and by which key it is known. */
+/** The witness's URL and public key. */
 export interface WitnessEndpoint {
   url: string
   publicKey: string
@@ -12,15 +14,15 @@ export interface WitnessEndpoint {
 
 /** Where the journal ends, signed by the witness over its JSON. */
 export interface JournalEnd {
-  /** Of the last entry. */
+  /** Number of the last entry. */
   number: number
-  /** Stands for everything up to there; hexadecimal. */
+  /** Hash of the whole journal up to this entry; hexadecimal. */
   hash: string
   at: string
   signature: string
 }
 
-/** Why the witness could not be asked, or did not take what it was given. */
+/** The witness was unreachable, had the wrong key, or rejected the request. */
 export class WitnessError extends Error {
   readonly code: 'AWAY' | 'NOT_KNOWN' | 'OTHER_END' | 'REFUSED'
   constructor(code: WitnessError['code'], message: string, cause?: unknown) {
@@ -36,8 +38,8 @@ export class Witness {
   readonly #secrets: Secrets | undefined
 
   /**
-   * @param place undefined while it is being started
-   * @param secrets needed to hand something over; whoever only verifies has none
+   * @param place returns undefined while the witness is starting
+   * @param secrets needed to upload, but not to verify
    */
   constructor(place: () => WitnessEndpoint | undefined, secrets?: Secrets) {
     this.#place = place
@@ -52,26 +54,26 @@ export class Witness {
     return endOf(await this.#json('GET', '/end'))
   }
 
-  /** Entries after this number, 64 bytes each; not all of them at once. */
+  /** One page of entries after this number, 64 bytes each. */
   async entries(after: number): Promise<Buffer> {
     const { body } = await this.#ask('GET', `/entries?after=${after}`)
     return body.subarray(0, body.length - (body.length % entryBytes))
   }
 
   /**
-   * Puts encoded rows at the end of the journal.
-   * @param after where it ends
-   * @param goesOnAfter the last entry whose row is still here
-   * @param completeUntil rows written before this moment have been handed over, milliseconds since 1970
-   * @param isAhead these rows come once more, in the order of commits
-   * @throws WitnessProblem OTHER_END when it ends elsewhere
+   * Appends encoded rows to the journal.
+   * @param after the expected end of the journal
+   * @param goesOnAfter the last entry whose row is still in the database
+   * @param completeUntil all rows written before this time are uploaded; milliseconds since 1970
+   * @param isAhead an early upload: these rows will be sent again in commit order
+   * @throws WitnessError OTHER_END when the journal does not end at `after`
    */
   async append(rows: Buffer, at: { after: number; goesOnAfter: number; completeUntil: number }, isAhead = false): Promise<JournalEnd> {
     const query = `after=${at.after}&goesOnAfter=${at.goesOnAfter}&completeUntil=${Math.trunc(at.completeUntil)}`
     return endOf(await this.#json('POST', `/${isAhead ? 'ahead' : 'entries'}?${query}`, rows))
   }
 
-  /** What verifying found so far, the newest first, and what whoever keeps the witness explained. */
+  /** Verification reports, newest first, and the explanations of the witness's operator. */
   async reports(): Promise<{ explained: Explained[]; reports: unknown[] }> {
     return JSON.parse((await this.#json('GET', '/reports')).text) as { explained: Explained[]; reports: unknown[] }
   }
@@ -113,7 +115,7 @@ export class Witness {
     return { body, publicKey, signature: answer.headers.get('signature') ?? '' }
   }
 
-  /** Signed under all keys of the platform, so that one that is new is introduced by those the witness knows. */
+  /** Signs with all platform keys, so that a key known to the witness vouches for a new one. */
   #signed(method: string, path: string, content: Buffer): Record<string, string> {
     if (this.#secrets === undefined) throw new Error('only a platform with keys hands over')
     const signatures = this.#secrets.signAll(toSign(`${method} ${path}`, content))
@@ -124,7 +126,7 @@ export class Witness {
   }
 }
 
-/** A PEM as the base64 inside it. */
+/** The base64 content of a PEM key. */
 export const bareKey = (pem: string): string => pem.replaceAll(/-----[^-]+-----|\s/g, '')
 
 const endOf = ({ text, signature }: { text: string; signature: string }): JournalEnd => ({

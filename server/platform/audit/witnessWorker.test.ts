@@ -1,8 +1,8 @@
 /**
- * Somebody who owns the database takes the witness's sight: by a transaction that is left open, by what they put at the table, by another journal.
+ * The database owner tries to hide rows from the witness: with an open transaction, with objects on the table, or with another journal.
  *
- * Seen to fail: with nothing handed over ahead of its order, "findings: []" after rows had been changed and removed behind an open transaction. Without a
- * look at the table and at the code in the database, "findings: []" with each of the things below. With a worker that took a shorter or new journal for another worker's: not a word, and "findings: []".
+ * Verification would find nothing without early uploads, the table and function checks, and a worker that can tell a replaced journal from
+ * another worker's upload.
  */
 import { randomUUID } from 'node:crypto'
 import { mkdtempSync } from 'node:fs'
@@ -73,13 +73,13 @@ async function act(count: number, by = owner): Promise<string[]> {
 const verify = (): Promise<AuditReport> => verifyAudit(pool, witness)
 const named = ({ findings }: AuditReport) => Object.fromEntries(findings.flatMap(({ what, rows }) => rows.map(({ id }) => [id, what])))
 
-test('rows behind a transaction that stays open are witnessed all the same, by whichever worker, and hold when it has ended', async () => {
+test('any worker uploads rows blocked by an open transaction early, and later tampering is reported', async () => {
   await othersEnded(place.url)
   const held = await connect()
   const [slow = ''] = await act(1, await held.query('begin').then(() => held))
   const ids = await act(5)
   const handing = new AuditUploader(pool, witness)
-  // Only what is still open the second time counts as staying so.
+  // A transaction counts as long only if it is still open at the second step.
   expect(await handing.step()).toMatchObject({ rows: 0, ahead: 0 })
   expect(await handing.step()).toMatchObject({ rows: 0, ahead: 5 })
   ids.push(...(await act(3)))
@@ -87,7 +87,7 @@ test('rows behind a transaction that stays open are witnessed all the same, by w
   expect(await handing.step()).toMatchObject({ rows: 0, ahead: 0 })
   expect(await verify()).toMatchObject({ checked: 8, findings: [], waiting: 0 })
 
-  // One that begins now finds its place among what came ahead.
+  // A new uploader finds its cursor although the journal ends with early rows.
   const second = new AuditUploader(pool, witness)
   await second.step()
   expect(await second.step()).toMatchObject({ rows: 0, ahead: 8 })
@@ -107,7 +107,7 @@ test('rows behind a transaction that stays open are witnessed all the same, by w
   expect(slow).not.toBe('')
 })
 
-test('more rows than one portion holds are handed over ahead one after another, each once', async () => {
+test('blocked rows that exceed one batch are uploaded early in several batches, each once', async () => {
   await othersEnded(place.url)
   const held = await connect()
   await held.query('begin; select pg_current_xact_id()')
@@ -122,7 +122,7 @@ test('more rows than one portion holds are handed over ahead one after another, 
   expect(await verify()).toMatchObject({ checked: 9000, findings: [] })
 })
 
-describe('verifying names what stands at the table, and code that no migration made:', () => {
+describe('verification reports a database object that no migration created:', () => {
   const momentBody = `
   select pg_catalog.clock_timestamp() + interval '1 second' * coalesce(nullif(current_setting('app.clock', true), ''), '0')::float8
 `
@@ -163,7 +163,7 @@ describe('verifying names what stands at the table, and code that no migration m
       `create or replace function platform.moment() returns timestamptz language sql volatile parallel safe as 'select clock_timestamp()'`,
       `create or replace function platform.moment() returns timestamptz language sql volatile parallel safe as $$${momentBody}$$`,
     ],
-    // One of PostgreSQL's own that is made anew keeps its number.
+    // A replaced built-in function keeps its OID.
     [
       'function now()',
       `create or replace function pg_catalog.now() returns timestamptz language sql volatile as 'select transaction_timestamp()'`,
@@ -178,7 +178,7 @@ describe('verifying names what stands at the table, and code that no migration m
   })
 })
 
-describe('the worker tells, and verifying from then on,', () => {
+describe('the worker and later verifications report', () => {
   const reopen = async (): Promise<void> => {
     running = await openWitness({ folder, host: '127.0.0.1', port: 0 })
   }
@@ -212,7 +212,7 @@ describe('the worker tells, and verifying from then on,', () => {
   })
 })
 
-test('an empty journal beside an audit that is not is no sound one', async () => {
+test('an empty journal is reported when the audit log has rows', async () => {
   await owner.query(`insert into platform.audit (county, id, at, operation, actor_name, row_count)
     values ('530000', gen_random_uuid(), platform.now() - interval '1 minute', 'x.y', '张三', 1)`)
   expect(await verify()).toMatchObject({ checked: 0, findings: [{ what: 'NOT_WITNESSED', count: 1 }] })

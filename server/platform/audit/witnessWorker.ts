@@ -1,6 +1,6 @@
 /**
- * The worker keeps handing the audit over (upload.ts), and watches what the witness cannot see: that its journal still holds what it held, and that
- * no policy, trigger or function in the database can keep rows from it. What it finds goes to the log and to the witness, where the owner of the database cannot tidy it up.
+ * Background worker that uploads the audit log (upload.ts) and checks what the witness cannot: that the journal has lost nothing, and that
+ * no policy, trigger or function can hide rows from it. Findings go to the log and the witness, where the database owner cannot erase them.
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Logger } from 'pino'
@@ -15,16 +15,16 @@ import type { AuditReport } from './verify.ts'
 import { type JournalEnd, type Witness, WitnessError } from './witnessClient.ts'
 
 const restMilliseconds = 2000
-/** Between two portions it rests so many times as long as one took: those who wait for an answer go first. */
+/** Ratio of sleep time to work time between batches, so that requests have priority. */
 const restsAsLong = 2
 const troubleMilliseconds = 10_000
 const lastMilliseconds = 2000
-/** While another worker is at it: it is looked so often whether the journal still grows. */
+/** Interval for checking that the journal still grows while another worker uploads. */
 const unneededMilliseconds = 20_000
-/** So often the journal and the table are looked at. */
+/** Interval for checking the journal and the audit table. */
 const watchMilliseconds = 5000
 
-/** Keeps handing over until stopped, and then once more. */
+/** Uploads continuously, and one last time when stopped. */
 export function runWitnessing(pool: Pool, witness: Witness, log: Logger, metrics: Metrics): { stop(): Promise<void> } {
   const stopping = new AbortController()
   const rest = (milliseconds: number) => pause(milliseconds, undefined, { signal: stopping.signal }).catch(() => {})
@@ -33,9 +33,9 @@ export function runWitnessing(pool: Pool, witness: Witness, log: Logger, metrics
   let watchedAt = 0
   let trouble = ''
   let strangeBefore = ''
-  /** The last end that is known here, at first from the database. */
+  /** The latest known checkpoint, initially from the database. */
   let known: KeptEnd | undefined
-  /** Where the journal ended when another worker was at it. */
+  /** The journal's end at the last check, while another worker is uploading. */
   let elsewhere: number | undefined
 
   async function step(): Promise<number> {
@@ -67,7 +67,7 @@ export function runWitnessing(pool: Pool, witness: Witness, log: Logger, metrics
     if (known !== undefined && !(await isHeld(witness, known))) {
       const now = signedHere(await witness.end())
       log.error({ known, now }, 'the journal of the audit was shortened or replaced: it does not hold what the witness had signed')
-      // Verifying tells it from now on, until whoever keeps the witness explains it.
+      // With these checkpoints stored, verification reports the fault until the witness's operator explains it.
       await state(known)
       await state(now)
       handing = new AuditUploader(pool, witness)
@@ -90,7 +90,7 @@ export function runWitnessing(pool: Pool, witness: Witness, log: Logger, metrics
     strangeBefore = strange
   }
 
-  /** The log is kept elsewhere, and the witness is watched from this side: a journal that no longer holds what it signed is found by comparing. */
+  /** Writes a checkpoint to the database and to the log, which is stored elsewhere, so that a replaced journal can be detected. */
   async function state(end: KeptEnd): Promise<void> {
     statedAt = Date.now()
     log.info(end, 'end of the audit journal')
@@ -122,7 +122,7 @@ export function runWitnessing(pool: Pool, witness: Witness, log: Logger, metrics
     async stop() {
       stopping.abort()
       await running
-      // Nobody waits long for a witness that is away.
+      // An unreachable witness must not delay shutdown for long.
       await Promise.race([finish(), pause(lastMilliseconds)])
     },
   }

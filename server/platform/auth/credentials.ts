@@ -1,9 +1,9 @@
 /**
- * How somebody proves who they are: by a code sent to their number, or by a password. Budgets are counted apart: tries of strangers never use up
- * those of an owner on a device where they have signed in before, and a code is good only on the device that asked for it.
+ * Authentication by SMS code or password. Rate limits are separate: attempts from unknown devices never use up the owner's limit on a known
+ * device. A short code is valid only on the device that requested it.
  *
- * When strange devices have asked for a number too often, its owner may still be among them, with a new phone. So nobody is refused: one long code is
- * sent, good for an hour on whatever device, and no other before it ends. Its owner has it; it is too long to be guessed however many try.
+ * When unknown devices request too many codes for a number, one of them may be the owner's new phone. So instead of a rejection, one long
+ * code is sent. It is valid for an hour on any device, is not replaced in that time, and is too long to guess.
  */
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import { hash, verify } from '@node-rs/argon2'
@@ -19,15 +19,15 @@ import { FairQueue } from '../load/fairQueue.ts'
 interface Kind {
   digits: number
   seconds: number
-  /** After so many it is void. */
+  /** The code is invalid after this many attempts. */
   tries: number
 }
 
 const short: Kind = { digits: 6, seconds: 300, tries: 5 }
-/** All its tries together are as likely to hit as ten of the short one. */
+/** All its attempts together are as likely to succeed as ten guesses at a short code. */
 const long: Kind = { digits: 10, seconds: 3600, tries: 100_000 }
 
-/** Who tries, as far as it is known before they have proved anything. */
+/** What is known about a client before authentication. */
 export interface Claimant {
   phone: string
   deviceId: string
@@ -39,14 +39,14 @@ export interface Claimant {
 export const refused = () => new DomainError('SIGN_IN_REFUSED', { keepsWrites: true })
 
 /**
- * Argon2id costs a core for tens of milliseconds: one at a time, so that a morning rush leaves the rest fast. Those on a device that they have used
- * before have a line of their own, however many strangers guess.
+ * Argon2id uses a core for tens of milliseconds. Each queue runs one hash at a time, so that a sign-in peak does not slow other requests.
+ * Known devices have their own queue, which password guessing cannot fill.
  */
 const passwords = { known: new FairQueue(1, 400), strangers: new FairQueue(1, 300) }
-/** Compared against when there is no such account, so that the answer takes the same time. */
+/** Dummy hash for unknown accounts, so that the response takes the same time. */
 const nobodysPassword = hash(randomBytes(16).toString('hex'))
 
-/** Is this the password? Slow on purpose. @param who waits in line: a network, or a device that is known @throws DomainError BUSY */
+/** Verifies a password; deliberately slow. @param who queue key: a network or a known device @throws DomainError BUSY */
 export async function isPassword(
   line: keyof typeof passwords,
   who: string,
@@ -57,7 +57,7 @@ export async function isPassword(
   return passwords[line].run(who, async () => verify(passwordHash ?? (await nobodysPassword), password))
 }
 
-/** What is kept of a password. Slow on purpose. @throws DomainError BUSY */
+/** Hashes a password for storage; deliberately slow. @throws DomainError BUSY */
 export async function hashPassword(who: string, password: string): Promise<string> {
   assertNoTransaction('a password')
   return passwords.known.run(who, () => hash(password))
@@ -67,7 +67,7 @@ const [tenMinutes, hour, day] = [600, 3600, 86_400]
 
 export class Credentials {
   readonly #secrets: Secrets
-  /** How many times as often as elsewhere one number may ask and try: in the demo everybody is one of the same dozen people. */
+  /** Multiplier for the rate limits. It is high in the demo, where all visitors share a dozen accounts. */
   readonly #patience: number
 
   constructor(secrets: Secrets, demo: boolean) {
@@ -75,14 +75,14 @@ export class Credentials {
     this.#patience = demo ? 200 : 1
   }
 
-  /** Counts one try of a network, whatever numbers it tries. @throws DomainError TOO_MANY_ATTEMPTS */
+  /** Counts one attempt against the network, across all phone numbers. @throws DomainError TOO_MANY_ATTEMPTS */
   async #countNetwork(ctx: Context, kind: 'code' | 'try', { network, isKnown }: Claimant): Promise<void> {
     if (!isKnown) await rateLimit(ctx, `${kind}-network`, this.#secrets.passing(kind, network), 2000, tenMinutes)
   }
 
   /**
-   * Counts one try of a number and refuses when there were too many. From elsewhere a number can be tried so often from one network, and altogether so
-   * often that guessing leads nowhere; its owner, on a device they have used, is not shut out by that.
+   * Counts one attempt against the phone number. Unknown devices have a limit per network, and a total limit that makes guessing useless.
+   * Neither locks out the owner on a known device.
    * @throws DomainError TOO_MANY_ATTEMPTS
    */
   async #countNumber(ctx: Context, kind: 'code' | 'try', { phone, deviceId, network, isKnown }: Claimant): Promise<void> {
@@ -94,7 +94,7 @@ export class Credentials {
     await rateLimit(ctx, `${kind}-day`, key(phone), most(50), day)
   }
 
-  /** Which code somebody gets. @throws DomainError TOO_MANY_ATTEMPTS */
+  /** Chooses a short or a long code. @throws DomainError TOO_MANY_ATTEMPTS */
   async #kindFor(ctx: Context, claimant: Claimant, { longCodes }: SmsLimits): Promise<Kind> {
     await this.#countNetwork(ctx, 'code', claimant)
     try {
@@ -106,7 +106,7 @@ export class Credentials {
     }
   }
 
-  /** Keeps the provider's interval between two codes to one number, by a row that holds no code. @throws DomainError TOO_MANY_ATTEMPTS */
+  /** Enforces the provider's interval between two codes to one number, using a row with no code. @throws DomainError TOO_MANY_ATTEMPTS */
   async #keepInterval(ctx: Context, { phone }: Claimant, seconds: number): Promise<void> {
     if (seconds === 0) return
     const started = await ctx.find(sql`
@@ -124,9 +124,9 @@ export class Credentials {
   }
 
   /**
-   * Makes a code for this number; the answer is the same for unknown numbers. A short code that is still valid is renewed and returned again,
+   * Creates a code for this number; the result is the same for unknown numbers. A short code that is still valid is renewed and returned again,
    * not replaced: the provider may refuse the second message, and the first must then still work.
-   * @returns no code when the long one that was sent before is still good
+   * @returns no code when the long one that was sent before is still valid
    * @throws DomainError TOO_MANY_ATTEMPTS
    */
   async makeCode(ctx: Context, claimant: Claimant, limits = noSmsLimits): Promise<{ code: string | undefined; validSeconds: number }> {
@@ -157,9 +157,9 @@ export class Credentials {
     await this.#countNumber(ctx, 'try', claimant)
   }
 
-  /** Is this the code that was sent? The right one is spent, and so is one that was tried too often. */
+  /** Verifies a code. A code becomes invalid after one success or too many attempts. */
   async isCode(ctx: Context, claimant: Claimant, code: string): Promise<boolean> {
-    // Five guesses each of many numbers are guesses too.
+    // Also limit per network: an attacker could make five guesses at each of many numbers.
     if (!claimant.isKnown)
       await rateLimit(ctx, 'guess-network', this.#secrets.passing('guess', claimant.network), 1000 * this.#patience, tenMinutes)
     const kind = code.length === long.digits ? long : short
@@ -176,7 +176,7 @@ export class Credentials {
     return this.#secrets.passing('phone', kind === long ? phone : `${deviceId} ${phone}`)
   }
 
-  /** Keyed: six digits are soon tried through by whoever reads the table. */
+  /** A keyed hash, because an attacker who reads the table could brute-force six digits. */
   #codeHash({ phone }: Claimant, code: string): Buffer {
     return this.#secrets.passing('code', `${phone}:${code}`)
   }

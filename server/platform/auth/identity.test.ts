@@ -1,4 +1,4 @@
-/** Signing in: codes, passwords, devices; what is counted, what is forgotten, what is the same for everybody. */
+/** Sign-in: codes, passwords, devices, rate limits, session caching, and identical responses for unknown numbers. */
 import { createHash, randomBytes, randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { listSessions, me, requestCode, revokeSession, setPassword, signOut } from '#contract/portal/identity'
@@ -47,7 +47,7 @@ async function enter(phone: string, secret: { code?: string; password?: string }
 const who = (headers: Record<string, string>) => testApp.app.http.inject({ url: '/api/me', headers }).then((answer) => answer.statusCode)
 
 const tokenOf = (person: Person): string => person.headers['cookie']?.split('=')[1] ?? ''
-/** What somebody can do who holds the database login of the web side. */
+/** Runs SQL as an attacker who has the web role's database login. */
 const asWeb = (statement: Parameters<Context['query']>[0]) => transact(testApp.app.pool, (ctx) => ctx.query(statement))
 
 async function enterByCode(phone: string, deviceId?: string) {
@@ -56,7 +56,7 @@ async function enterByCode(phone: string, deviceId?: string) {
 }
 
 describe('a code', () => {
-  test('opens once, on the device that used it and on no other', async () => {
+  test('works once and creates a session bound to the device', async () => {
     const { phone, accountId } = await somebody()
     const entered = await enterByCode(phone)
     expect(entered).toMatchObject({ status: 200, body: { accountId } })
@@ -66,7 +66,7 @@ describe('a code', () => {
     expect(await enter(phone, { code: codeFor(phone) })).toMatchObject({ status: 401, body: { code: 'SIGN_IN_REFUSED' } })
   })
 
-  test('is void after five wrong tries, which count although they were refused', async () => {
+  test('is invalid after five wrong attempts', async () => {
     const { phone } = await somebody()
     await testApp.stranger.call(requestCode, { body: { phone } })
     const right = codeFor(phone)
@@ -75,14 +75,14 @@ describe('a code', () => {
     expect(await enter(phone, { code: right })).toMatchObject({ status: 401 })
   })
 
-  test('is void after five minutes', async () => {
+  test('expires after five minutes', async () => {
     const { phone } = await somebody()
     await testApp.stranger.call(requestCode, { body: { phone } })
     await testApp.inside((ctx) => ctx.query(sql`update platform.one_time_code set expires_at = platform.now() - interval '1 second'`))
     expect(await enter(phone, { code: codeFor(phone) })).toMatchObject({ status: 401 })
   })
 
-  test('is sent and refused alike for numbers that nobody has', async () => {
+  test('gets the same responses for registered and unregistered numbers', async () => {
     const phone = '19999999999'
     expect(await testApp.stranger.call(requestCode, { body: { phone } })).toEqual({ sent: true, validSeconds: 300 })
     const unknown = await enter(phone, { code: '123456' })
@@ -99,7 +99,7 @@ describe('a code', () => {
     ).toEqual([])
   })
 
-  test('is sent five times in ten minutes at most, then once a long one that is good for an hour, each number by itself', async () => {
+  test('is sent at most five times per number in ten minutes, followed by one long code valid for an hour', async () => {
     const { phone } = await somebody()
     for (let n = 0; n < 5; n += 1) await testApp.stranger.call(requestCode, { body: { phone } })
     expect(codeFor(phone)).toHaveLength(6)
@@ -112,7 +112,7 @@ describe('a code', () => {
     expect((await testApp.stranger.call(requestCode, { body: { phone: (await somebody()).phone } })).validSeconds).toBe(300)
   })
 
-  test('is kept neither in clear nor as a hash that six digits could be tried against', async () => {
+  test('is stored neither in plain text nor as an unkeyed hash', async () => {
     const { phone } = await somebody()
     await testApp.stranger.call(requestCode, { body: { phone } })
     const everything = await testApp.inside((ctx) =>
@@ -129,7 +129,7 @@ describe('a code', () => {
 })
 
 describe('a password', () => {
-  test('is set and changed by whoever has just proved who they are, and opens', async () => {
+  test('can be set and changed after recent authentication, and then signs the user in', async () => {
     const { phone, accountId } = await somebody()
     const { headers } = await enterByCode(phone)
     const put = (body: object) =>
@@ -146,11 +146,11 @@ describe('a password', () => {
     expect(setPassword.access).toEqual({ self: true, fresh: true })
   })
 
-  test('that many try at once leaves connections for everything else', async () => {
+  test('does not block other requests during many concurrent attempts', async () => {
     const { phone } = await somebody()
     const reader = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
     await reader.call(me)
-    // Six connections in this house: each try used to hold one while it waited for its turn.
+    // The test app has six connections, so an attempt must not hold one while it is queued.
     const tries = Array.from({ length: 8 }, () => enter(phone, { password: 'wrong password' }))
     let waiting = true
     const all = Promise.all(tries).finally(() => (waiting = false))
@@ -161,7 +161,7 @@ describe('a password', () => {
 })
 
 describe('a session', () => {
-  test('is listed and revoked by its owner and nobody else, and at once', async () => {
+  test('can be listed and revoked only by its owner, with immediate effect', async () => {
     const { phone } = await somebody()
     const [here, there] = [await enterByCode(phone), await enterByCode(phone)]
     const list = async (headers: Record<string, string>) =>
@@ -178,14 +178,14 @@ describe('a session', () => {
     expect((await stranger.call(listSessions)).items).toHaveLength(1)
   })
 
-  test('ends with signing out', async () => {
+  test('ends on sign-out', async () => {
     const person = await testApp.signIn('MEMBER', '甲村党支部')
     await person.call(me)
     await person.call(signOut)
     expect(await person.refusal(me)).toMatchObject({ status: 401, code: 'NOT_SIGNED_IN' })
   })
 
-  test('that has run out, and one of a closed account, is not recognised', async () => {
+  test('is rejected when it has expired or its account is closed', async () => {
     for (const change of [
       sql`update platform.session set expires_at = platform.now()`,
       sql`update platform.account set closed_at = platform.now()`,
@@ -197,7 +197,7 @@ describe('a session', () => {
     }
   })
 
-  test('is asked for once by a burst, remembered for ten seconds, and forgotten when told', async () => {
+  test('is looked up once per burst and cached until invalidated', async () => {
     let asked = 0
     const { identity } = testApp.app.services
     const account = { id: 'a', name: '赵六', subjectId: null, sessionId: 's', provenAt: null, posts: [] }
@@ -214,7 +214,7 @@ describe('a session', () => {
     const sessions = new Sessions(testApp.app.pool, slow)
     const burst = Array.from({ length: 50 }, () => sessions.recognise('t', 'd'))
     await expect.poll(() => asked).toBe(1)
-    // A revocation now: what was asked before it must not be remembered after it.
+    // A lookup that started before this revocation must not be cached.
     sessions.forget()
     open()
     expect(new Set(await Promise.all(burst))).toEqual(new Set([account]))
@@ -224,8 +224,8 @@ describe('a session', () => {
     expect(asked).toBe(2)
   })
 
-  // Seen to fail while a token counted as soon as its hash stood in a row, for whomever the row named.
-  test('is made by signing in alone: a row that the web side writes opens nothing', async () => {
+  // A token hash in a session row must not be enough to act as that row's account.
+  test('cannot be forged by inserting a row with the web role', async () => {
     const [victim, thief] = [await testApp.signIn('ORG_DEPARTMENT', '省委'), await testApp.signIn('MEMBER', '甲村党支部')]
     const foreign = makeToken(new Secrets(newKeys()), victim.accountId)
     const [named, marked] = [foreign, tokenOf(thief)].map((token) => Buffer.from(token, 'base64url'))
@@ -240,14 +240,14 @@ describe('a session', () => {
     expect(await Promise.all(answers)).toEqual([401, 401, 401])
   })
 
-  test('that the web side gives to another account is nobody’s', async () => {
+  test('is rejected after the web role reassigns it to another account', async () => {
     const [victim, thief] = [await testApp.signIn('ORG_DEPARTMENT', '省委'), await testApp.signIn('MEMBER', '甲村党支部')]
     await asWeb(sql`update platform.session set account_id = ${victim.accountId} where account_id = ${thief.accountId}`)
     expect(await who(thief.headers)).toBe(401)
     expect(await who(victim.headers)).toBe(200)
   })
 
-  test('token is kept as a hash only', async () => {
+  test('token is stored as a hash only', async () => {
     const person = await testApp.signIn('MEMBER', '甲村党支部')
     const token = tokenOf(person)
     const rows = await testApp.inside((ctx) => ctx.query(sql<{ row: string }>`select row_to_json(s)::text as row from platform.session s`))
@@ -260,7 +260,7 @@ describe('attempts', () => {
   const at = (moment: string, key: string, most = 3) =>
     transact(testApp.app.pool, (ctx) => rateLimit(ctx, 'test', Buffer.from(key), most, 60), { now: new Date(moment) })
 
-  test('are counted by kind, key and window, and say when to come back', async () => {
+  test('are counted by kind, key and window, and a rejection gives the retry time', async () => {
     for (let n = 0; n < 3; n += 1) await at('2026-03-31T10:00:10Z', 'a')
     const refused: unknown = await at('2026-03-31T10:00:20Z', 'a').catch((error: unknown) => error)
     expect(refused).toBeInstanceOf(DomainError)
@@ -275,7 +275,7 @@ describe('attempts', () => {
   })
 })
 
-test('a post id that is another person’s is refused, not taken over', async () => {
+test('a post id that belongs to another account is rejected with ID_TAKEN', async () => {
   const [a, b] = [await somebody(), await somebody()]
   const { identity } = testApp.app.services
   const post = {

@@ -1,4 +1,4 @@
-/** Accounts, posts and device-bound sessions. Presenting them in the field's words is the identity module's work. */
+/** Accounts, posts (role assignments) and device-bound sessions. The identity module presents them in domain terms. */
 import { hash as digest, randomBytes, randomUUID, timingSafeEqual } from 'node:crypto'
 import type { Role } from '#contract/roles'
 import type { Account, Post } from '../db/caller.ts'
@@ -13,20 +13,20 @@ export const sessionDays = 180
 
 const sha256 = (text: string | Buffer) => digest('sha256', text, 'buffer')
 
-/** Bytes of a token: the account's id and a random secret, then the keyed mark of both. */
+/** Token layout: the account id, a random secret, then a MAC of both. */
 const idBytes = 16
 const secretBytes = 24
 const markBytes = 16
 const markOf = (hash: Buffer) => hash.subarray(0, markBytes)
 
-/** A caller to be recognised. */
+/** A session to look up. */
 export interface Asked {
   token: string
   accountId: string
   deviceId: string
 }
 
-/** A post as it is given. */
+/** Input for granting a post. */
 interface Given {
   id?: string
   accountId: string
@@ -37,7 +37,7 @@ interface Given {
   grantedBy?: string | null
 }
 
-/** A post as read beside its account; `postId` and `nodeId` are null when there is none. */
+/** A post joined to its account; `postId` and `nodeId` are null when there is none. */
 interface PostRow {
   accountId: string
   postId: string | null
@@ -48,15 +48,15 @@ interface PostRow {
 }
 
 const postColumns = sql`p.id as "postId", p.role, p.node_id, p.from_day as "from", p.until_day as "until"`
-/** A post ends on a day; so that it ends at once, that day was yesterday. */
+/** SQL: ends a post immediately. The last day is inclusive, so it is set to yesterday. */
 const ended = sql`until_day = platform.today() - 1, from_day = least(from_day, platform.today() - 1)`
-/** Of session `s` and its account `a`. */
+/** SQL: session `s` and its account `a` are still valid. */
 const goesOn = sql`s.revoked_at is null and s.expires_at > platform.now() and a.closed_at is null`
 export const heldToday = sql`p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())`
 
 /**
- * The secret of a session. It names its account under a keyed mark: made-up ones are told without asking the database, and whoever can write a
- * row of `platform.session` has no token that goes with it.
+ * Creates a session token. It carries the account id and a MAC, so forged tokens are rejected without a query, and write access to
+ * `platform.session` is not enough to create a session.
  */
 export function makeToken(secrets: Secrets, accountId: string): string {
   const marked = Buffer.concat([Buffer.from(accountId.replaceAll('-', ''), 'hex'), randomBytes(secretBytes)])
@@ -72,13 +72,13 @@ export class Identity {
     this.#hierarchy = hierarchy
   }
 
-  /** The open account of this number. */
+  /** Finds the active account with this phone number. */
   findAccount(ctx: Context, phone: string): Promise<{ id: string; passwordHash: string | null } | undefined> {
     return ctx.find(sql<{ id: string; passwordHash: string | null }>`
       select id, password_hash from platform.account where ${this.#hasPhone(phone)} and closed_at is null`)
   }
 
-  /** SQL: is this the account of this number, under whichever key its hash was made? */
+  /** SQL: does the account have this phone number, hashed with any key version? */
   #hasPhone(phone: string) {
     return sql<boolean>`phone_hash = any(${this.#secrets.lookups('phone', phone)}::bytea[])`
   }
@@ -91,7 +91,7 @@ export class Identity {
     return session !== undefined
   }
 
-  /** Ends the caller's session by its date: `revoked_at` marks those that were ended from elsewhere (`isDeviceOf`). */
+  /** Expires the caller's session. `revoked_at` is reserved for sessions ended from another device (`isDeviceOf`). */
   async signOut(ctx: Context): Promise<void> {
     await ctx.query(sql`update platform.session set expires_at = platform.now() where id = ${ctx.account.sessionId}`)
   }
@@ -105,7 +105,7 @@ export class Identity {
     return token
   }
 
-  /** The id of the account to which this token was given; undefined when it was not given here, or its key has been dropped since. */
+  /** The account id in the token; undefined if this installation did not issue it or its key was removed. */
   accountOf(token: string): string | undefined {
     const bytes = Buffer.from(token, 'base64url')
     if (bytes.length !== idBytes + secretBytes + markBytes) return undefined
@@ -115,8 +115,8 @@ export class Identity {
   }
 
   /**
-   * Who holds each token on its device, with the posts of today, in order; undefined where it is not valid. One statement, however many ask.
-   * @param asked with the account that the token itself names (`accountOf`): a session that says another one is not valid
+   * Resolves tokens to accounts with today's posts, in input order, with one query; undefined for a token that is invalid on its device.
+   * @param asked includes the account id from the token (`accountOf`); a session row with another account is invalid
    */
   async recognise(ctx: Context, asked: readonly Asked[]): Promise<(Account | undefined)[]> {
     const rows = await ctx.query(sql<
@@ -139,8 +139,8 @@ export class Identity {
       left join platform.post p on p.account_id = a.id and ${heldToday}
       where ${goesOn} order by asked.n, p.granted_at, p.id`)
     const stale = [...new Set(rows.filter((row) => row.stale).map((row) => row.sessionId))]
-    // Written down once a day, so that recognising people stays a read; one that another group is writing down is left to it.
-    // Should the last second of it be lost in a power cut, nobody minds: the answer need not wait for the disk.
+    // Updated once a day, so that session lookup is normally read-only; rows locked by another batch are skipped. Losing the last second of
+    // updates in a power cut is harmless, so the commit is asynchronous.
     if (stale.length > 0) {
       await Promise.all([
         ctx.query(sql`set local synchronous_commit = off`),
@@ -159,7 +159,7 @@ export class Identity {
     })
   }
 
-  /** Whose this session is, with the posts of today; undefined when it has ended. For what outlasts the request that began it. */
+  /** The session's account with today's posts; undefined if the session has ended. For work that outlives its request. */
   async ofSession(ctx: Context, sessionId: string): Promise<Account | undefined> {
     const account = await ctx.find(sql<Omit<Account, 'posts'>>`
       select a.id, a.name, a.subject_id, a.person_id, s.id as "sessionId", s.proven_at
@@ -175,7 +175,7 @@ export class Identity {
     return (await this.#placed(ctx, rows)).get(accountId) ?? []
   }
 
-  /** Posts by account, each with its place; a post at a place that is gone is none. */
+  /** Groups posts by account and attaches their nodes. Drops posts whose node no longer exists. */
   async #placed(ctx: Context, rows: readonly PostRow[]): Promise<Map<string, Post[]>> {
     const ids = new Set(rows.flatMap(({ nodeId }) => nodeId ?? []))
     const nodes = await this.#hierarchy.findAll(ctx, ids)
@@ -197,18 +197,18 @@ export class Identity {
       update platform.session set revoked_at = platform.now() where account_id = ${id} and id <> ${sessionId} and revoked_at is null`)
   }
 
-  /** The caller has just proved who they are. */
+  /** Records that the caller has just re-authenticated. */
   async prove(ctx: Context): Promise<void> {
     await ctx.query(sql`update platform.session set proven_at = platform.now() where id = ${ctx.account.sessionId}`)
   }
 
-  /** The caller's own number. */
+  /** The account's phone number, decrypted. */
   async phoneOf(ctx: Context, accountId: string): Promise<string> {
     const { sealed } = await ctx.get(sql<{ sealed: Buffer }>`select phone_sealed as sealed from platform.account where id = ${accountId}`)
     return this.#secrets.open(sealed)
   }
 
-  /** The account that this subject opens with the number of this hash, where it would have to be another number; none if that one is somebody's already. */
+  /** Finds the subject's account with `phoneHash`, to be changed to `phone`; undefined if `phone` already has an account. */
   async findToMove(ctx: Context, subjectId: string, phoneHash: Buffer, phone: string): Promise<string | undefined> {
     const account = await ctx.find(sql<{ id: string }>`
       select id from platform.account a where subject_id = ${subjectId} and phone_hash = ${phoneHash} and closed_at is null
@@ -216,20 +216,20 @@ export class Identity {
     return account?.id
   }
 
-  /** From now on the account is opened with this number, and no more with the one before. */
+  /** Replaces the account's sign-in phone number. */
   async movePhone(ctx: Context, accountId: string, phone: string): Promise<void> {
     await ctx.query(sql`
       update platform.account set phone_hash = ${this.#secrets.lookup('phone', phone)}, phone_sealed = ${this.#secrets.seal(phone)}
       where id = ${accountId}`)
   }
 
-  /** Every device is signed out and the password is forgotten: only its number opens the account. */
+  /** Revokes all sessions and removes the password, leaving only sign-in by SMS code. */
   async shutOut(ctx: Context, accountId: string): Promise<void> {
     await ctx.query(sql`update platform.account set password_hash = null where id = ${accountId}`)
     await ctx.query(sql`update platform.session set revoked_at = platform.now() where account_id = ${accountId} and revoked_at is null`)
   }
 
-  /** A new account for this number; undefined when the number opens one already, whoever's it is. */
+  /** Creates an account; undefined if any account already has this phone number. */
   async openAccount(ctx: Context, input: { name: string; phone: string; subjectId: string | null }): Promise<string | undefined> {
     const made = await ctx.find(sql<{ id: string }>`
       insert into platform.account (id, name, phone_hash, phone_sealed, subject_id)
@@ -278,9 +278,9 @@ export class Identity {
   }
 
   /**
-   * Gives a post, by the caller and from today on unless told; the same id again changes it.
+   * Grants a post, by default from today with the caller as grantor. An existing id is updated.
    * @returns its id
-   * @throws DomainError ID_TAKEN when it is another person's or elsewhere
+   * @throws DomainError ID_TAKEN when the id belongs to another account or node
    */
   async putPost(ctx: Context, input: Given): Promise<string> {
     const { id = randomUUID(), accountId, role, nodeId, from = null, until = null, grantedBy = ctx.caller.account?.id ?? null } = input
@@ -314,7 +314,7 @@ export async function holdersOf(ctx: Context, nodeId: string, roles: readonly Ro
   return rows.map((row) => row.accountId)
 }
 
-/** Whose records belong to the accounts that hold this role at this node, today or from a later day on. */
+/** Subject ids of the accounts that hold this role at this node, today or in the future. */
 export async function subjectsAt(ctx: Context, nodeId: string, role: Role): Promise<string[]> {
   const rows = await ctx.query(sql<{ subjectId: string }>`
     select a.subject_id from platform.post p join platform.account a on a.id = p.account_id
@@ -323,8 +323,8 @@ export async function subjectsAt(ctx: Context, nodeId: string, role: Role): Prom
 }
 
 /**
- * Ends posts of these subjects, from today on. Whoever is signed in is to be known anew: `ctx.after(services.forget)`.
- * @param which roles, and at which node; default: all of them everywhere
+ * Ends posts of these subjects as of today. Invalidate cached sessions afterwards: `ctx.after(services.forget)`.
+ * @param which filter by roles and node; default: all posts
  */
 export async function endPosts(
   ctx: Context,
@@ -338,19 +338,19 @@ export async function endPosts(
       and ${nodeId === undefined ? sql`true` : sql`p.node_id = ${nodeId}`}`)
 }
 
-/** Ends all posts at a place that has ended. @returns whose they were */
+/** Ends all posts at a dissolved node. @returns their accounts and roles */
 export async function endPostsAt(ctx: Context, nodeId: string): Promise<{ accountId: string; role: Role }[]> {
   return ctx.query(sql<{ accountId: string; role: Role }>`
     update platform.post p set ${ended} where p.node_id = ${nodeId} and (p.until_day is null or p.until_day >= platform.today())
     returning account_id, role`)
 }
 
-/** All posts of this role at one node go along to another. */
+/** Moves all posts of this role from one node to another. */
 export async function movePostsAt(ctx: Context, role: Role, from: string, to: string): Promise<void> {
   await ctx.query(sql`update platform.post set node_id = ${to} where node_id = ${from} and role = ${role}`)
 }
 
-/** Posts of this role held by these subjects at one node go along to another, and are held there from this day on; those that had ended stay behind. */
+/** Moves these subjects' posts of this role to another node, starting on `day`. Posts that ended earlier are not moved. */
 export async function movePosts(
   ctx: Context,
   subjectIds: readonly string[],

@@ -1,22 +1,22 @@
 /**
- * Devices on which somebody has signed in before carry a mark of it, a keyed hash that needs no look-up. Strangers who try a number use up the budget
- * of strangers; its owner, on a known device, has one of their own and is let in all the same.
+ * After a sign-in, a device gets a cookie with a MAC that can be checked without a query. Known devices have their own rate limit, so an
+ * attacker who uses up a phone number's limit does not lock out its owner.
  */
 import type { Secrets } from '../runtime/secrets.ts'
 
 export const knownCookie = 'yigongli_known'
-/** Numbers that one device remembers, the latest first: a counter is shared by a few. */
+/** Phone numbers per device, latest first. Several people may share a service desk. */
 const mostNumbers = 6
 
 const markOf = (hash: Buffer) => hash.subarray(0, 18).toString('base64url')
 
 export class KnownDevice {
   readonly #secrets: Secrets
-  /** What the device calls itself; empty when it says nothing. */
+  /** The id that the device sent; empty if none. */
   readonly id: string
   readonly #marks: readonly string[]
 
-  /** @param id what the device calls itself @param cookie what it carries: its own mark, then one for each number */
+  /** @param id the id that the device sent @param cookie the device's MAC, then one MAC per phone number */
   constructor(secrets: Secrets, id: string | undefined, cookie: string | undefined) {
     this.#secrets = secrets
     this.id = id ?? ''
@@ -28,12 +28,12 @@ export class KnownDevice {
     return this.#secrets.lookups('known-device', `${this.id} ${phone}`).map(markOf)
   }
 
-  /** Has anybody signed in here before? */
+  /** Has any user signed in on this device before? */
   get isKnown(): boolean {
     return this.#marks.length > 0
   }
 
-  /** Has the owner of this number? */
+  /** Has the owner of this number signed in on this device before? */
   has(phone: string): boolean {
     return this.isKnown && this.#marksOf(phone).some((mark) => this.#marks.includes(mark))
   }

@@ -1,6 +1,6 @@
 /**
- * Recognises callers by cookie and device. Each is remembered for ten seconds; those who are not are asked for together, so that
- * when a thousand people open the app in the same second the database is asked a few times and not a thousand.
+ * Looks up sessions by cookie and device, with a ten-second cache. Cache misses are batched, so a thousand users opening the app in the
+ * same second cause only a few queries.
  */
 import { Batch } from '../load/groupCommit.ts'
 import type { Account } from '../db/caller.ts'
@@ -9,7 +9,7 @@ import type { Asked, Identity } from './identity.ts'
 
 const keepMilliseconds = 10_000
 const most = 20_000
-/** Callers asked for in one transaction. */
+/** Maximum lookups per transaction. */
 const together = 200
 
 export class Sessions {
@@ -18,7 +18,7 @@ export class Sessions {
   readonly #batch: Batch<Asked, Account | undefined>
   readonly #kept = new Map<string, { account: Account; until: number }>()
   readonly #asking = new Map<string, Promise<Account | undefined>>()
-  /** Counts `forget`: what was asked before it is not remembered after it. */
+  /** Cache generation: a lookup that started before `forget` is not cached after it. */
   #age = 0
 
   constructor(pool: Pool, identity: Identity) {
@@ -31,7 +31,7 @@ export class Sessions {
     )
   }
 
-  /** Was this token given here? */
+  /** Did this installation issue the token? */
   isOurs(token: string): boolean {
     return this.#identity.accountOf(token) !== undefined
   }
@@ -43,7 +43,7 @@ export class Sessions {
     if (kept !== undefined && kept.until > Date.now()) return kept.account
     const asking = this.#asking.get(key)
     if (asking !== undefined) return asking
-    // The database is not even asked about one that we did not give: a row there makes no session.
+    // Reject a forged token without a query: a database row alone must not create a session.
     const accountId = this.#identity.accountOf(token)
     return accountId === undefined ? undefined : this.#ask(key, { token, accountId, deviceId })
   }
@@ -67,7 +67,7 @@ export class Sessions {
     return asking
   }
 
-  /** Those who came first go first: their time is up anyway, or soon. */
+  /** Evicts the oldest entries, which have expired or soon will. */
   #makeRoom(): void {
     const now = Date.now()
     for (const [key, { until }] of this.#kept) {
@@ -76,7 +76,7 @@ export class Sessions {
     }
   }
 
-  /** Forgets one account after a sign-out, a revocation or a change of its posts in this process; everyone when places have changed. */
+  /** Invalidates one account in this process (sign-out, revocation, changed posts), or all accounts when nodes change. */
   forget(accountId?: string): void {
     this.#age += 1
     this.#asking.clear()
@@ -85,7 +85,10 @@ export class Sessions {
     for (const listener of this.#listeners) listener(accountId)
   }
 
-  /** Calls the listener whenever sessions or posts have changed in this process, with whose, or without when anybody's may have. @returns stops it */
+  /**
+   * Calls the listener when sessions or posts change in this process, with the account id, or undefined for all accounts.
+   * @returns an unsubscribe function
+   */
   onChange(listener: (accountId?: string) => void): () => void {
     this.#listeners.add(listener)
     return () => void this.#listeners.delete(listener)

@@ -1,6 +1,6 @@
 /**
- * The ledger of whom we trust: one entry for a key and a purpose, from when, until when, and what was taken back. A signature counts when its
- * moment lies inside. Taking back only moves the end earlier, and nothing that is put again undoes it.
+ * Trust store: one entry per key and purpose, with its validity period and revocations. A signature is accepted if its time is within the
+ * period. Revocation can only shorten the period, and adding the key again does not undo it.
  */
 import type { Context } from '../db/context.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
@@ -9,14 +9,14 @@ import { DomainError, validationError } from '../runtime/errors.ts'
 export interface TrustedKey {
   purpose: string
   kid: string
-  /** A node of the hierarchy or a session; null for nobody of ours. */
+  /** A node or session id; null for an external holder. */
   holderId: string | null
   name: string
   area: string
   key: { kty: 'EC'; crv: 'P-256'; x: string; y: string }
   from: string
   until: string | null
-  /** What it signed from here on is refused; the earliest of all that was said. */
+  /** The earliest revocation time. Signatures from this time on are rejected. */
   withdrawnAsOf: string | null
   withdrawnBy: string
   reason: string
@@ -26,7 +26,7 @@ const columns = sql`k.purpose, k.kid, k.holder_id, k.name, k.area,
   jsonb_build_object('kty', 'EC', 'crv', 'P-256', 'x', k.public_x, 'y', k.public_y) as key, k.valid_from as from, k.valid_until as until,
   w.as_of as "withdrawnAsOf", coalesce(w.by_name, '') as "withdrawnBy", coalesce(w.reason, '') as reason`
 
-/** Entries of the ledger. @param condition over rows `k` of platform.trusted_key */
+/** Lists trust store entries. @param condition over rows `k` of platform.trusted_key */
 export const trustedKeys = (ctx: Context, purpose: string, condition: RawBuilder<unknown> = sql`true`): Promise<TrustedKey[]> =>
   ctx.query(sql<TrustedKey>`
     select ${columns} from platform.trusted_key k left join lateral (
@@ -35,7 +35,7 @@ export const trustedKeys = (ctx: Context, purpose: string, condition: RawBuilder
 
 export type Standing = 'TRUSTED' | 'NOT_YET' | 'ENDED' | 'WITHDRAWN'
 
-/** Did what this key signed at that moment count? */
+/** The key's status for a signature made at this time. */
 export function standingAt({ from, until, withdrawnAsOf }: Pick<TrustedKey, 'from' | 'until' | 'withdrawnAsOf'>, at: Date): Standing {
   const moment = at.getTime()
   if (withdrawnAsOf !== null && moment >= Date.parse(withdrawnAsOf)) return 'WITHDRAWN'
@@ -43,7 +43,7 @@ export function standingAt({ from, until, withdrawnAsOf }: Pick<TrustedKey, 'fro
   return until !== null && moment > Date.parse(until) ? 'ENDED' : 'TRUSTED'
 }
 
-/** Trusts a key. One that is in the ledger keeps its times, its holder and what was taken back; only its name may change. */
+/** Adds a key. An existing entry keeps its validity period, holder and revocations; only its name may change. */
 export async function trustKey(
   ctx: Context,
   { purpose, kid, holderId, name, area, key, from, until }: Omit<TrustedKey, 'withdrawnAsOf' | 'withdrawnBy' | 'reason'>,
@@ -54,12 +54,12 @@ export async function trustKey(
     on conflict (purpose, kid) do update set name = excluded.name where platform.trusted_key.name <> excluded.name`)
 }
 
-/** Clocks may differ by this much; nothing is withdrawn for a time to come. */
+/** Tolerated clock skew; a revocation time cannot be in the future. */
 const clockMilliseconds = 60_000
 
 /**
- * Takes trust back: what the key signed from `asOf` on is refused. For a key that got out that is the beginning of its time, since a thief writes
- * any date. @throws DomainError NOT_FOUND, DATES_DISAGREE for a moment to come, or later than what was said before
+ * Revokes a key: signatures from `asOf` on are rejected. For a leaked key, pass the start of its validity, since an attacker can backdate.
+ * @throws DomainError NOT_FOUND, or DATES_DISAGREE for a time in the future or after an existing revocation
  */
 export async function withdrawTrust(ctx: Context, purpose: string, kid: string, asOf: string, reason: string): Promise<void> {
   const [key] = await trustedKeys(ctx, purpose, sql`k.kid = ${kid}`)

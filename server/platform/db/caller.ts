@@ -1,9 +1,9 @@
-/** Who acts: a person in a post at a place of the hierarchy, and what row-level security is told of them. */
+/** The caller (an account acting in a post at a node) and its row-level security settings. */
 import type { Role } from '#contract/roles'
 import { type RawBuilder, sql } from './database.ts'
 import { isId } from '../runtime/inputPatterns.ts'
 
-/** A place in the hierarchy that posts are held at and records belong to. */
+/** A node of the hierarchy that posts are held at and records belong to. */
 export interface Node {
   id: string
   /** Materialised path, segments of [0-9a-z] each ended by `/`; a subtree is a range of paths. */
@@ -13,7 +13,7 @@ export interface Node {
   name: string
   kind: string
   parentId: string | null
-  /** Its records stay; nothing new begins there. */
+  /** Dissolved: its records remain, but no new ones can be created. */
   ended: boolean
 }
 
@@ -31,10 +31,10 @@ export interface Account {
   name: string
   /** The record this person has in the domain (their own file), if any. */
   subjectId: string | null
-  /** Who this is as a natural person, whatever else they belong to; null until that is needed. */
+  /** Id of the natural person, independent of any affiliation; null until needed. */
   personId: string | null
   sessionId: string
-  /** When the person last proved who they are, on this device; null for work that is done in their name. */
+  /** When the user last authenticated on this device; null for work done on their behalf. */
   provenAt: string | null
   posts: Post[]
 }
@@ -62,13 +62,13 @@ export interface Caller {
   post: Post | null
   purpose: string | null
   language: 'zh' | 'en'
-  /** The secret of one record, as it was sent; proved by whoever keeps the record. */
+  /** The access secret of one record, as sent. The module that owns the record verifies it. */
   secret?: string | null
-  /** The one record that this secret has opened. */
+  /** Id of the record that the secret unlocked. */
   record?: string
 }
 
-/** Somebody in whose name work is done though they have not called. */
+/** A caller for work done on a user's behalf, without a request from them. */
 export const onBehalfOf = (
   account: Pick<Account, 'id'> & Partial<Account>,
   post: Post | null = null,
@@ -83,8 +83,9 @@ export const onBehalfOf = (
 export const nobody: Caller = { account: null, post: null, purpose: null, language: 'zh' }
 
 /**
- * SQL: what row-level security reads: `app.scope`, the path in which the caller may act, and `app.self`, the caller's own records as a list
- * of ids, and `app.record`, the one record that a secret has opened. The values are checked, since `set local` takes no parameters (and `set_config` would not reach the workers of a distributed database).
+ * SQL: sets the variables that row-level security reads: `app.scope` (the caller's subtree path), `app.self` (ids of the caller's own
+ * records) and `app.record` (the record unlocked by a secret). Values are validated because `set local` takes no parameters, and
+ * `set_config` would not reach the workers of a distributed database.
  */
 export function rowSecuritySettings(caller: Caller, selves: readonly string[]): string {
   const scope = caller.post === null ? '' : new Scope(caller.post.node.path).path
@@ -95,5 +96,5 @@ export function rowSecuritySettings(caller: Caller, selves: readonly string[]): 
   return `set local app.scope = '${scope}'; set local app.self = '${self}'; set local app.record = '${record}'`
 }
 
-/** The records row-level security shows as the caller's own, unless a group names others. */
+/** The records row-level security shows as the caller's own, unless a batch names others. */
 export const ownRecord = ({ account }: Caller): string[] => [account?.subjectId, account?.personId].filter((id) => typeof id === 'string')

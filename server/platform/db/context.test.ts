@@ -1,4 +1,4 @@
-/** One write, one transaction: rows, event and audit together or not at all, whatever fails and when. */
+/** Atomicity: data, events and audit rows are committed together or not at all, wherever a failure occurs. */
 import { randomUUID } from 'node:crypto'
 import fc from 'fast-check'
 import pg from 'pg'
@@ -51,7 +51,7 @@ const failure = (attempt: Promise<unknown>) =>
   )
 
 describe('a write', () => {
-  test('leaves its rows, its event and its audit, in one transaction', async () => {
+  test('stores its rows, event and audit row in one transaction', async () => {
     await transact(pool, async (ctx) => {
       await put(ctx, 'one')
       say(ctx)
@@ -63,7 +63,7 @@ describe('a write', () => {
     expect(rows).toHaveLength(1)
   })
 
-  test('is answered only after the commit', async () => {
+  test('returns only after the commit', async () => {
     const elsewhere = await transact(pool, async (ctx) => {
       await put(ctx, 'one')
       return left()
@@ -72,7 +72,7 @@ describe('a write', () => {
     expect((await left()).things).toEqual(['one'])
   })
 
-  test('whose last query takes the commit along is answered only after the commit, and is all there', async () => {
+  test('that uses ctx.last returns only after everything is committed', async () => {
     expect(
       await transact(pool, (ctx) => {
         say(ctx)
@@ -82,7 +82,7 @@ describe('a write', () => {
     expect(await left()).toEqual({ things: ['one'], events: 1, audits: 1 })
   })
 
-  test('whose part has a last query goes on, and is all there in the end', async () => {
+  test('that uses ctx.last inside ctx.as continues and commits at the end', async () => {
     await transact(pool, async (ctx) => {
       await ctx.as(ctx.caller, (part) => part.last(sql`insert into public.thing (id, word) values (${randomUUID()}, 'one')`))
       expect((await left()).things).toEqual([])
@@ -91,7 +91,7 @@ describe('a write', () => {
     expect((await left()).things).toEqual(['one', 'two'])
   })
 
-  test('whose last query is refused leaves nothing, and the connection goes on', async () => {
+  test('whose last query fails is rolled back, and the connection stays usable', async () => {
     const attempt = transact(pool, (ctx) => {
       say(ctx)
       return ctx.last(sql`insert into public.thing (id, word) values (${randomUUID()}, null)`)
@@ -101,8 +101,8 @@ describe('a write', () => {
     expect(await transact(pool, (ctx) => ctx.last(sql`select 1 as one`))).toEqual([{ one: 1 }])
   })
 
-  // Seen to fail: without counting the rows that were taken, it was answered and left no audit row.
-  test('whose audit row is not taken is refused as a whole', async () => {
+  // Without the row count check, the write would succeed with no audit row.
+  test('whose audit row is dropped by a trigger is rolled back', async () => {
     await owner.query(`create function public.nothing() returns trigger language plpgsql as 'begin return null; end';
       create trigger nothing before insert on platform.audit for each row execute function public.nothing()`)
     const attempts = [
@@ -126,7 +126,7 @@ describe('a write', () => {
     expect(await left()).toEqual({ things: [], events: 0, audits: 0 })
   })
 
-  test('that asks on after its last query is told so', async () => {
+  test('that queries after ctx.last throws', async () => {
     const attempt = transact(pool, async (ctx) => {
       await ctx.last(sql`select 1`)
       await put(ctx, 'late')
@@ -135,7 +135,7 @@ describe('a write', () => {
     expect((await left()).things).toEqual([])
   })
 
-  test('that throws leaves nothing', async () => {
+  test('that throws is rolled back', async () => {
     const attempt = transact(pool, async (ctx) => {
       await put(ctx, 'one')
       say(ctx)
@@ -145,7 +145,7 @@ describe('a write', () => {
     expect(await left()).toEqual({ things: [], events: 0, audits: 0 })
   })
 
-  test('whose refusal keeps its writes leaves them and is refused all the same, also when it is a read', async () => {
+  test('that throws with keepsWrites commits and rethrows, also in read mode', async () => {
     for (const reads of [false, true]) {
       const attempt = transact(
         pool,
@@ -155,13 +155,13 @@ describe('a write', () => {
         },
         { reads },
       )
-      // A read used to swallow the refusal and answer undefined.
+      // Read mode must not swallow the error and return undefined.
       await expect(attempt).rejects.toThrow('SIGN_IN_REFUSED')
     }
     expect((await left()).things).toEqual(['counted false', 'counted true'])
   })
 
-  test('that swallowed an SQL error is not answered as if it were done', async () => {
+  test('that swallows an SQL error still fails', async () => {
     const attempt = transact(pool, async (ctx) => {
       await put(ctx, 'one')
       await ctx.query(sql`select 1 / 0`).catch(() => {})
@@ -170,7 +170,7 @@ describe('a write', () => {
     expect((await left()).things).toEqual([])
   })
 
-  test('with an error among statements that travel together leaves nothing, and the connection serves the next', async () => {
+  test('with an error in pipelined statements is rolled back, and the connection stays usable', async () => {
     for (let n = 0; n < 10; n += 1) {
       const attempt = transact(pool, (ctx) =>
         Promise.all([put(ctx, 'same'), put(ctx, 'other'), put(ctx, 'same'), put(ctx, 'last'), ctx.query(sql`select 1`)]),
@@ -183,7 +183,7 @@ describe('a write', () => {
     expect(pool.load()).toMatchObject({ waiting: 0 })
   })
 
-  test('whose event cannot be written leaves nothing', async () => {
+  test('whose event cannot be written is rolled back', async () => {
     const attempt = transact(pool, async (ctx) => {
       await put(ctx, 'one')
       ctx.emit({ type: 'test.happened', county: '53', nodeId: randomUUID(), path: 'a/', subjectId: randomUUID() })
@@ -192,15 +192,15 @@ describe('a write', () => {
     expect(await left()).toEqual({ things: [], events: 0, audits: 0 })
   })
 
-  test('keeps nobody from the connection afterwards: a forgotten await is refused, not run in another transaction', async () => {
+  test('rejects queries on its context after the transaction has ended', async () => {
     let kept: Context | undefined
     await transact(pool, async (ctx) => void (kept = ctx))
     await expect(kept?.query(sql`select 1`)).rejects.toThrow('has ended')
   })
 })
 
-describe('what waits for the commit', () => {
-  test('is told after it, and never after a rollback', async () => {
+describe('an after-commit listener', () => {
+  test('is called after a commit, never after a rollback', async () => {
     const told: string[] = []
     await transact(pool, async (ctx) => {
       await put(ctx, 'one')
@@ -220,7 +220,7 @@ describe('a connection that is lost', () => {
   const die = (ctx: Context) =>
     ctx.get(sql<{ pid: number }>`select pg_backend_pid() as pid`).then(({ pid }) => owner.query('select pg_terminate_backend($1)', [pid]))
 
-  test('in the middle is told as DATABASE_AWAY, and the process goes on', async () => {
+  test('during a transaction gives DATABASE_AWAY without crashing the process', async () => {
     const error = await failure(
       transact(pool, async (ctx) => {
         await put(ctx, 'one')
@@ -232,7 +232,7 @@ describe('a connection that is lost', () => {
     expect((await left()).things).toEqual([])
   })
 
-  test('in the commit is told as DATABASE_AWAY, never as done', async () => {
+  test('during the commit gives DATABASE_AWAY, never success', async () => {
     const error = await failure(
       transact(pool, async (ctx) => {
         await put(ctx, 'one')
@@ -244,7 +244,7 @@ describe('a connection that is lost', () => {
     expect((await left()).things).toEqual([])
   })
 
-  test('while nobody uses it is replaced', async () => {
+  test('while idle is replaced', async () => {
     await transact(pool, (ctx) => ctx.query(sql`select 1`))
     await owner.query(
       `select pg_terminate_backend(pid) from pg_stat_activity where application_name = 'yigongli-app' and datname = current_database()`,
@@ -253,7 +253,7 @@ describe('a connection that is lost', () => {
   })
 })
 
-test('a full pool is told as a 503 and recovers', async () => {
+test('an exhausted pool gives 503 and recovers', async () => {
   const small = openPool(place.url, 'app', 1, 15_000, 800)
   let let_go = () => {}
   const holding = transact(small, () => new Promise<void>((resolve) => (let_go = resolve)))
@@ -265,7 +265,7 @@ test('a full pool is told as a 503 and recovers', async () => {
   await small.end()
 })
 
-test('a statement that takes too long is told as BUSY, with what to do where too much was asked for', async () => {
+test('a statement timeout gives BUSY with advice to narrow the query', async () => {
   const hasty = openPool(place.url, 'app', 1, 50)
   const error = await failure(transact(hasty, (ctx) => ctx.query(sql`select pg_sleep(5)`)))
   const { status, code, sentence } = toDomainError(error)
@@ -275,8 +275,8 @@ test('a statement that takes too long is told as BUSY, with what to do where too
   await hasty.end()
 })
 
-describe('two that come between each other', () => {
-  test('and stop in a deadlock are done one after the other', async () => {
+describe('concurrent transactions', () => {
+  test('that deadlock both succeed after a retry', async () => {
     await transact(pool, (ctx) => Promise.all([put(ctx, 'a'), put(ctx, 'b')]))
     let met = 0
     const touch = (first: string, second: string) =>
@@ -291,7 +291,7 @@ describe('two that come between each other', () => {
     expect(met).toBeGreaterThan(2)
   })
 
-  test('and put the same record at once are one record: the second finds it', async () => {
+  test('that put the same record create it once', async () => {
     const id = randomUUID()
     const putOnce = () =>
       transactWithRetry(pool, async (ctx) => {
@@ -306,7 +306,7 @@ describe('two that come between each other', () => {
   })
 })
 
-describe('what the connection tells row-level security', () => {
+describe('row-level security settings', () => {
   const at = (path: string, subjectId: string | null): Caller => ({
     account: { id: randomUUID(), name: '李四', subjectId, personId: null, sessionId: randomUUID(), provenAt: null, posts: [] },
     post: {
@@ -324,7 +324,7 @@ describe('what the connection tells row-level security', () => {
     self: string
   }>`select current_setting('app.scope', true) as scope, current_setting('app.self', true) as self`
 
-  test('is the caller, and is gone with the transaction', async () => {
+  test('describe the caller and end with the transaction', async () => {
     const single = openPool(place.url, 'app', 1)
     const self = randomUUID()
     expect(await transact(single, (ctx) => ctx.get(told), { caller: at('a/b/', self) })).toEqual({ scope: 'a/b/', self: `{${self}}` })
@@ -332,7 +332,7 @@ describe('what the connection tells row-level security', () => {
     await single.end()
   })
 
-  test('cannot be anything but a path and ids', async () => {
+  test('accept only a valid path and ids', async () => {
     for (const path of ["a'; set role yigongli_jobs; --/", '', '/', 'a', 'a/b', 'A/']) {
       await expect(transact(pool, (ctx) => ctx.get(told), { caller: at(path, null) })).rejects.toThrow('not a path')
     }
@@ -341,7 +341,7 @@ describe('what the connection tells row-level security', () => {
   })
 })
 
-test('arrays arrive as they are, whatever their texts look like', async () => {
+test('array parameters round-trip unchanged for any strings', async () => {
   const word = fc.oneof(
     fc.string({ unit: 'grapheme' }),
     fc.constantFrom('NULL', 'null', '', '{}', 'a,b', '"', '\\', ' ', 'a b', 'a-b', '1.5', '+', '党支部'),

@@ -1,6 +1,6 @@
 /**
  * `ctx` is the transaction: every handler, projection and job gets one, and no write happens outside it.
- * What a handler emits and what it read are written as events and audit rows in one statement right before the commit.
+ * Events and audit rows are buffered and written in one statement right before the commit.
  */
 import { randomUUID } from 'node:crypto'
 import type pg from 'pg'
@@ -8,14 +8,14 @@ import { type Account, type Caller, type Node, ownRecord, type Post, Scope, rowS
 import { type RawBuilder, run, sendTogether, sql } from './database.ts'
 import { DomainError } from '../runtime/errors.ts'
 
-/** Something that happened, past tense: `module.thing.done`. */
+/** A domain event, named in the past tense: `module.thing.done`. */
 export interface EventInput {
   type: string
   county: string
   /** The node it happened at. */
   nodeId: string
   path: string
-  /** What it happened to. */
+  /** The affected record. */
   subjectId: string
   data?: Record<string, unknown>
 }
@@ -32,11 +32,11 @@ interface Happened {
   data?: Record<string, unknown>
   person?: string | null
   rows?: number
-  /** Who did it, when a batch acts for many. */
+  /** The actor, when a batch serves several callers. */
   by?: Caller
 }
 
-/** Waited for after each statement, by work that gives way to others (../load/lowPriority.ts). */
+/** Awaited after each statement of low-priority work (../load/lowPriority.ts). */
 export type Pause = () => Promise<void> | undefined
 
 interface Manner {
@@ -70,8 +70,8 @@ export class Context {
   }
 
   /**
-   * From here on no statement depends on the size of a scope, so PostgreSQL may keep its plans: to plan one costs as much as to run it. Says
-   * something only where each is `planned` for itself.
+   * Lets PostgreSQL reuse cached plans, since planning costs as much as execution. Call it when no remaining statement depends on the size
+   * of a scope. It has an effect only with `planned: 'each'`.
    */
   keepPlans(): void {
     if (!this.#plansAnew) return
@@ -81,14 +81,14 @@ export class Context {
     this.#client.query('set local plan_cache_mode = auto').catch(() => {})
   }
 
-  /** From here on it does not pause. Said before locking what others need: it would wait for them, and they for it. */
+  /** Disables low-priority pauses. Call it before taking a lock that other requests need, or each would wait for the other. */
   hurry(): void {
     this.#pause = undefined
   }
 
   /** Rows of a query. */
   query<Row>(query: RawBuilder<Row>): Promise<Row[]> {
-    // A forgotten `await` would otherwise run inside somebody else's transaction.
+    // A forgotten `await` would otherwise run inside another request's transaction.
     if (this.#ended) return Promise.reject(new Error('the transaction of this context has ended'))
     const rows = run(this.#client, query)
     return this.#pause === undefined ? rows : rows.finally(this.#pause)
@@ -107,9 +107,8 @@ export class Context {
   }
 
   /**
-   * Rows of the last query of the work: what was emitted before it and the commit travel with it, one round trip for all. What is thrown
-   * afterwards undoes nothing, so only its own rows may decide, and only whether something was written at all. In a part of other work (`as`)
-   * it is a query like any other.
+   * Runs the final query, sending it with the buffered events and the commit in one round trip. A later throw rolls nothing back, so throw
+   * only if its rows show that nothing was written. Inside `as` it is an ordinary query.
    */
   last<Row>(query: RawBuilder<Row>): Promise<Row[]> {
     const rows = this.query(query)
@@ -142,7 +141,7 @@ export class Context {
     return new Scope(this.post.node.path)
   }
 
-  /** Appends an event, written before the commit. `by` names the person when a batch acts for many. */
+  /** Appends an event, written before the commit. `by` names the actor when a batch serves several callers. */
   emit(event: EventInput, by: Caller = this.caller): void {
     this.#mustBeOpen()
     this.#events.push({ ...event, ...actorOf(by) })
@@ -155,13 +154,13 @@ export class Context {
   }
 
   /**
-   * Something was done: the event that followers read and the audit row of who did it, under one name, which has its words in `contract/portal/auditActions.ts`.
+   * Records an event and an audit row under the same name. Its label is in `contract/portal/auditActions.ts`.
    *
    *     ctx.happened('plans.kit.published', node, kitId)
    *
-   * @param at the node it belongs to, whoever did it
-   * @param more.person whose record it concerns, when that is not the subject: they see it among those who looked at their data
-   * @param more.rows how many rows were written; one unless told
+   * @param at the record's node, which may differ from the actor's
+   * @param more.person the affected person, if not the subject; the row appears in their access log
+   * @param more.rows number of rows written; default 1
    */
   happened(type: string, at: Pick<Node, 'id' | 'county' | 'path'>, subjectId: string, more: Happened = {}): void {
     const { data = {}, person = subjectId, rows = 1, by } = more
@@ -170,16 +169,16 @@ export class Context {
     this.audit({ operation: type, county, subjectId: person, rows }, by)
   }
 
-  /** What is said after the end would be lost without a word. */
+  /** An event or audit row added after the transaction ends would be lost silently. */
   #mustBeOpen(): void {
     if (this.#ended) throw new Error('the transaction of this context has ended')
   }
 
   /**
-   * A part of the work as another caller, in the same transaction: with that caller's scope and own record, and undone alone when it
-   * is refused; then this context may go on.
-   * @param now another moment, for the past of the demo
-   * @throws whatever `work` throws; after anything but a DomainError the whole transaction is lost
+   * Runs `work` in a savepoint as another caller, with that caller's scope and own records. A DomainError rolls back only the savepoint,
+   * and this context stays usable.
+   * @param now overrides the time, for historical demo data
+   * @throws whatever `work` throws; anything but a DomainError aborts the whole transaction
    */
   async as<T>(caller: Caller, work: (part: Context) => Promise<T>, now = this.now): Promise<T> {
     const part = new Context(this.#client, caller, now, { isPart: true, pause: this.#pause })
@@ -194,7 +193,7 @@ export class Context {
       return result
     } catch (error) {
       part.end()
-      // What was set since the savepoint, the walls too, is as it was before it.
+      // Rolling back to the savepoint also restores the row-level security settings.
       if (error instanceof DomainError) {
         await this.#client.query('rollback to savepoint part; release savepoint part')
         await this.doLasting(part)
@@ -203,14 +202,14 @@ export class Context {
     }
   }
 
-  /** Calls this once the transaction is committed, never when it is rolled back: for what is remembered in this process. */
+  /** Calls the listener after commit, never after rollback. Use it to update in-process state such as caches. */
   after(listener: () => void): void {
     this.#after.push(listener)
   }
 
   /**
-   * What must stay on record though everything else is refused and undone: how often somebody has tried, that somebody looked beyond their scope.
-   * Done again, by itself, after the refusal; when nothing is refused it is not called.
+   * Registers a write that must survive a DomainError, such as an attempt counter or the audit row of an out-of-scope access. It runs
+   * separately after the rollback, and is not called on success.
    */
   writeDespiteRollback(write: Lasting): void {
     this.#lasting.push(write)
@@ -221,7 +220,7 @@ export class Context {
     this.writeDespiteRollback(write)
   }
 
-  /** Does again what must stay, in a transaction that is not refused. */
+  /** Runs the `writeDespiteRollback` writes of a rolled-back context in this one. */
   async doLasting(refused: Context): Promise<void> {
     for (const write of refused.#lasting) {
       await write(this)
@@ -246,21 +245,21 @@ export class Context {
     this.#ended = true
   }
 
-  /** Tells those who wait for the commit. */
+  /** Calls the after-commit listeners. */
   committed(): void {
     for (const listener of this.#after) listener()
     if (this.emitted) for (const listener of afterCommit) listener()
   }
 
   /**
-   * One statement for all events and audit rows of the transaction. The commit is on its way behind it, so it fails by itself, divided by nothing, when
-   * fewer audit rows were taken than were given: a trigger could drop some, and the act would leave no trace.
+   * Writes all events and audit rows in one statement. A trigger could drop audit rows and leave the action without a trace. The commit is
+   * already pipelined, so the statement itself must fail: it divides by zero if any row is missing.
    */
   flush(): Promise<unknown> {
     this.keepPlans()
     const e = this.#events
     const a = this.#audits
-    // A reading is only audited: what adds no event costs half as much when none is mentioned.
+    // Reads write only audit rows; omitting the event insert halves their cost.
     const events =
       e.length === 0
         ? sql``
@@ -290,7 +289,7 @@ export class Context {
   }
 }
 
-/** UUIDv7 (RFC 9562): what is written at the same time lies side by side in the index, so a busy hour touches few of its pages. */
+/** UUIDv7 (RFC 9562): rows written together are adjacent in the index, so peak load touches few index pages. */
 function orderedId(): string {
   const time = Date.now().toString(16).padStart(12, '0')
   return `${time.slice(0, 8)}-${time.slice(8)}-7${randomUUID().slice(15)}`
@@ -321,15 +320,15 @@ function actorOf(caller: Caller): Actor {
 const afterCommit = new Set<() => void>()
 
 /**
- * Calls `listener` after each commit that emitted events in this process, so that followers need not wait for their next poll.
- * @returns stops it
+ * Calls `listener` after each commit that emitted events in this process, so that subscribers need not wait for their next poll.
+ * @returns an unsubscribe function
  */
 export function onCommit(listener: () => void): () => void {
   afterCommit.add(listener)
   return () => void afterCommit.delete(listener)
 }
 
-/** Writes events and audit and commits; a commit that PostgreSQL turned into a rollback is an error, not an answer. */
+/** Writes events and audit rows, then commits. Throws if PostgreSQL turned the commit into a rollback. */
 export async function finish(client: pg.ClientBase, ctx: Context): Promise<void> {
   const flushed = ctx.wrote ? ctx.flush() : Promise.resolve()
   flushed.catch(() => {})

@@ -1,4 +1,4 @@
-/** Connections and rows: a server that is slow to answer, and columns under the names that the code has for them. */
+/** Connections and rows: retries when the server is slow, and mapping between column and property names. */
 import { connect, createServer, type AddressInfo } from 'node:net'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createTestDatabase, type TestDatabase } from '#test-app'
@@ -24,12 +24,12 @@ afterAll(async () => {
 
 const all = () => transact(pool, (ctx) => ctx.query(sql`select id, asked_by, last_day, mark, version from public.leave order by id`))
 
-test('a connection that is not opened in time is tried again, so that a busy machine starts all the same', async () => {
+test('a connection attempt that times out is retried', async () => {
   const { hostname, port } = new URL(place.url)
   let asked = 0
   const busy = createServer((socket) => {
     asked += 1
-    // The first two are accepted and hear nothing.
+    // The first two connections are accepted but get no response.
     if (asked <= 2) return socket.resume()
     const server = connect(Number(port), hostname)
     socket.pipe(server).pipe(socket)
@@ -44,7 +44,7 @@ test('a connection that is not opened in time is tried again, so that a busy mac
   await new Promise((closed) => busy.close(closed))
 })
 
-test('rows are written and read under the same names; what is undefined is left as it is', async () => {
+test('rows are written and read with camel-case names, and undefined properties are skipped', async () => {
   const mark = Buffer.from('ab', 'hex')
   await transact(pool, async (ctx) => {
     await ctx.query(insert('public.leave', [{ id: 1, askedBy: '李阿普', lastDay: undefined, mark }]))
@@ -59,7 +59,7 @@ test('rows are written and read under the same names; what is undefined is left 
   ])
 })
 
-test('of rows that name different columns none loses a value', async () => {
+test('inserting rows with different columns loses no value', async () => {
   await transact(pool, (ctx) => ctx.query(insert('public.leave', [{ id: 3 }, { id: 4, askedBy: '罗家旺' }])))
   expect(await all()).toMatchObject([{ id: 1 }, { id: 2 }, { id: 3, askedBy: null, lastDay: 'none' }, { id: 4, askedBy: '罗家旺' }])
 })

@@ -1,4 +1,4 @@
-/** Connections to PostgreSQL. A query is text made by Kysely's `sql` template; values always travel as parameters. */
+/** Connections to PostgreSQL. A query is text made by Kysely's `sql` template; values are always sent as parameters. */
 import type { EventEmitter } from 'node:events'
 import type { Socket } from 'node:net'
 import { Kysely, DummyDriver, PostgresAdapter, PostgresIntrospector, PostgresQueryCompiler, type RawBuilder } from 'kysely'
@@ -17,7 +17,7 @@ const compiler = new Kysely<Record<string, never>>({
   },
 })
 
-/** `date` stays text, moments become ISO 8601 in UTC, `bigint` becomes a number (counts and positions stay far below 2^53). */
+/** `date` stays text, timestamps become ISO 8601 in UTC, `bigint` becomes a number (counts and positions stay far below 2^53). */
 const types: pg.CustomTypesConfig = {
   getTypeParser(oid: number, format?: 'text' | 'binary') {
     if (format === 'binary') return pg.types.getTypeParser(oid, 'binary')
@@ -29,18 +29,15 @@ const types: pg.CustomTypesConfig = {
 }
 
 export interface Pool {
-  /** Connections at most. */
+  /** Maximum number of connections. */
   size: number
   connect(): Promise<pg.PoolClient>
   end(): Promise<void>
-  /** Connections handed out and waiting, for the metrics. */
+  /** Connections in the pool and callers waiting, for the metrics. */
   load(): { total: number; idle: number; waiting: number }
 }
 
-/**
- * Columns come under the names that the code has for them: `area_code` as `areaCode`, as rows.ts writes it. Said of each answer before the driver reads
- * its rows.
- */
+/** Renames result columns to camel case (`area_code` to `areaCode`, the reverse of rows.ts) before the driver reads the rows. */
 function nameColumns(client: pg.PoolClient): void {
   const { connection } = client as unknown as { connection: EventEmitter<{ rowDescription: [{ fields: { name: string }[] }] }> }
   connection.prependListener('rowDescription', ({ fields }) => {
@@ -48,7 +45,7 @@ function nameColumns(client: pg.PoolClient): void {
   })
 }
 
-/** How often a connection is tried that was not opened in time: both processors may be busy, as with the pages at the first start. */
+/** Attempts when connecting times out. All cores may be busy, for example while the first start builds the front ends. */
 const tries = 6
 
 async function connect(pool: pg.Pool, left = tries): Promise<pg.PoolClient> {
@@ -62,8 +59,8 @@ async function connect(pool: pg.Pool, left = tries): Promise<pg.PoolClient> {
 
 /**
  * Opens a pool.
- * @param url the connection of the owner; the other sides have logins of their own (roles.ts)
- * @param size connections at most
+ * @param url the owner's URL; the other roles' logins are derived from it (roles.ts)
+ * @param size maximum number of connections
  * @param statementTimeout milliseconds after which PostgreSQL stops a statement
  * @param patience milliseconds that a caller waits for a connection
  */
@@ -106,8 +103,8 @@ function nameOf(text: string): string | undefined {
 }
 
 /**
- * What is sent to this connection until the end of the turn leaves in one packet: opening with the first statement, events with the
- * commit. Writing to the socket is the dearest thing a short transaction does.
+ * Sends everything written to this connection in the current tick as one packet: `begin` with the first statement, events with the commit.
+ * Socket writes are the largest cost of a short transaction.
  */
 export function sendTogether(client: pg.ClientBase): void {
   const { stream } = (client as unknown as { connection: { stream: Socket } }).connection
@@ -120,8 +117,8 @@ export function sendTogether(client: pg.ClientBase): void {
 const bare = /^[\w:.+/-]+$/
 
 /**
- * An array of ids, codes and numbers as PostgreSQL's literal. The driver would escape each element, a tenth of what a hot statement costs;
- * any other array is left to it.
+ * Formats an array of ids, codes or numbers as a PostgreSQL literal. This avoids the driver's escaping of each element, a tenth of a hot
+ * statement's cost. Other arrays are left to the driver.
  */
 function literalOf(value: unknown): unknown {
   if (!Array.isArray(value)) return value
@@ -150,16 +147,16 @@ const sqlState = (error: unknown): string => {
   return typeof code === 'string' ? code : ''
 }
 
-/** Did another transaction come between? Deadlock, serialization failure, or the same key written at the same moment. */
+/** Is this a conflict with another transaction: a deadlock, a serialization failure or a unique violation? */
 export const isCollision = (error: unknown): boolean => ['40P01', '40001', '23505'].includes(sqlState(error))
 
-/** Did it wait too long for others, or did they keep coming between? */
+/** Is this a lock timeout, or a conflict that retries did not resolve? */
 export const isOverload = (error: unknown): boolean => ['55P03', '40P01', '40001'].includes(sqlState(error))
 
-/** Was it stopped for taking too long? Then others may be many, or what was asked is too much. */
+/** Is this a statement timeout? The cause may be high load or too large a query. */
 export const wasStopped = (error: unknown): boolean => sqlState(error) === '57014'
 
-/** Is this the kind of failure that passes when the database is back? Class 08, 57P, 53, a server that only reads, or a broken socket. */
+/** Is the database temporarily unavailable? SQLSTATE class 08, 57P or 53, a read-only server, or a broken socket. */
 export function isDatabaseAway(error: unknown): boolean {
   if (!(error instanceof Error)) return false
   const code = sqlState(error)

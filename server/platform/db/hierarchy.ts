@@ -3,9 +3,9 @@ import type { Node } from './caller.ts'
 import type { Context } from './context.ts'
 
 export interface Hierarchy {
-  /** The node as it stands now, or undefined. Ended ones are found too, so that their records stay readable. */
+  /** The current node, or undefined. Includes dissolved nodes, so that their records stay readable. */
   find(ctx: Context, id: string): Promise<Node | undefined>
-  /** Those of these that exist, by id; one statement for all that are not remembered. */
+  /** The nodes that exist, by id. All cache misses are loaded with one query. */
   findAll(ctx: Context, ids: Iterable<string>): Promise<Map<string, Node>>
 }
 
@@ -15,11 +15,11 @@ export type FindNodes = (ctx: Context, ids: readonly string[]) => Promise<Node[]
 const keepMilliseconds = 10_000
 const most = 20_000
 
-/** Remembers nodes for ten seconds, so that a request need not ask for its place; `forget` is called on every change in this process. */
+/** Caches nodes for ten seconds to save a query per request. Every change in this process calls `forget`. */
 export class CachedHierarchy implements Hierarchy {
   readonly #source: FindNodes
   readonly #kept = new Map<string, { node: Node; until: number }>()
-  /** Counts `forget`: what was asked before it is not remembered after it. */
+  /** Cache generation: a lookup that started before `forget` is not cached after it. */
   #age = 0
 
   constructor(source: FindNodes) {
@@ -27,7 +27,7 @@ export class CachedHierarchy implements Hierarchy {
   }
 
   async find(ctx: Context, id: string): Promise<Node | undefined> {
-    // Not by the id: people may write it in capitals.
+    // Not `get(id)`: the client may send the id in upper case.
     return (await this.findAll(ctx, [id])).values().next().value
   }
 
@@ -51,7 +51,7 @@ export class CachedHierarchy implements Hierarchy {
     return found
   }
 
-  /** A node that is remembered and fresh, without asking. */
+  /** The cached node, if it has not expired; never queries. */
   peek(id: string): Node | undefined {
     const kept = this.#kept.get(id)
     return kept !== undefined && kept.until > Date.now() ? kept.node : undefined

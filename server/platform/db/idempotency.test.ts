@@ -1,4 +1,4 @@
-/** The same request again is answered as before; whoever means another record, or has seen an older one, is told so. */
+/** A replay gets the same response; a request for another record or with a stale version gets an error. */
 import { expect, test } from 'vitest'
 import { hashOf, checkIdempotency } from '#platform'
 

@@ -1,20 +1,20 @@
-/** Records that clients put under an id of their own: a request whose answer was lost is sent again, and counts once. */
+/** Idempotency for records with client-generated ids: a request that is retried after a lost response takes effect once. */
 import { isDeepStrictEqual } from 'node:util'
 import { DomainError } from '../runtime/errors.ts'
 
 /**
- * Is this the same request again? Then answer as before, and write nothing. If not, the caller may write: a new record, or a change of the version
- * last seen.
+ * Detects a replayed request. On a replay, respond as before and write nothing. Otherwise the handler may create the record, or update the
+ * version that the client last saw.
  *
  *     const before = await ctx.find(sql`select … from … where county = … and id = … for update`)
- *     if (sentAgain(before, { nodeId: node.id }, { contentHash }, version) !== undefined) return get(ctx, id)
+ *     if (checkIdempotency(before, { nodeId: node.id }, { contentHash }, version) !== undefined) return get(ctx, id)
  *
- * @param before what is on record under the id, locked
- * @param owner columns that never change: a request with others means another record
- * @param content columns that say what was sent: each of them, or a hash of all
- * @param version the one that the client has seen; without it the client believes the record to be new
- * @returns `before` when it is the same request again
- * @throws DomainError NOT_FOUND when what is to be changed is gone, ID_TAKEN, STALE_VERSION
+ * @param before the stored row with this id, locked
+ * @param owner immutable columns; different values mean a different record
+ * @param content the columns that hold the request's content, or a hash of them
+ * @param version the version that the client saw; absent when it creates a record
+ * @returns `before` if the request is a replay
+ * @throws DomainError NOT_FOUND when the record to update is gone, ID_TAKEN, STALE_VERSION
  */
 export function checkIdempotency<Row extends object>(
   before: Row | undefined,

@@ -40,7 +40,7 @@ const declaring = (extra: MigrationFolder, reason: string[]): MigrationFolder =>
   tables: [{ table: 'extra.leave', placement: 'local', open: 'no persons', values: { reason } }],
 })
 
-test('are applied once and in order, however many processes start at once', async () => {
+test('migrations are applied once and in order when several processes start at once', async () => {
   const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
   const extra = await folder({
     '002_b.sql': 'insert into extra.log values (2)',
@@ -54,7 +54,7 @@ test('are applied once and in order, however many processes start at once', asyn
   expect(await migrate(url, [extra])).toEqual({ applied: [] })
 })
 
-test('that were changed after they were applied stop the start and are named', async () => {
+test('a migration that was changed after it was applied stops the start and is named', async () => {
   const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
   const extra = await folder({ '001_a.sql': 'create schema extra' })
   await migrate(url, [extra])
@@ -62,7 +62,7 @@ test('that were changed after they were applied stop the start and are named', a
   await expect(migrate(url, [extra])).rejects.toThrow('extra/001_a.sql 在应用后被改动')
 })
 
-test('of a database restored from a dump say how the server counts on; what was written would never have been read', async () => {
+test('a restored database whose transaction counter is behind fails with the pg_resetwal command', async () => {
   const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
   await migrate(url, [])
   const client = new pg.Client({ connectionString: url })
@@ -75,7 +75,7 @@ test('of a database restored from a dump say how the server counts on; what was 
   await expect(migrate(url, [])).rejects.toThrow('pg_resetwal --epoch=3 --next-transaction-id=700448768')
 })
 
-test('that fail leave nothing of themselves and are named', async () => {
+test('a failed migration is rolled back and named', async () => {
   const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
   const broken = await folder({ '001_a.sql': 'create schema extra; create table extra.log (n int); select 1 / 0' })
   await expect(migrate(url, [broken])).rejects.toThrow('extra/001_a.sql 失败')
@@ -84,7 +84,7 @@ test('that fail leave nothing of themselves and are named', async () => {
   expect([applied[0], applied.at(-1)]).toEqual(['platform/001_platform.sql', 'extra/001_a.sql'])
 })
 
-test('are rolled back with the job queue when a step after them fails', async () => {
+test('migrations are rolled back with the job queue when a step after them fails', async () => {
   const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
   const extra = await folder({ '001_a.sql': `create schema extra; create table extra.leave as select 'ILL' as reason` })
   await expect(migrate(url, [declaring(extra, ['ILLNESS', 'OTHER'])])).rejects.toThrow('extra.leave.reason 里还有清单以外的值')
@@ -94,7 +94,7 @@ test('are rolled back with the job queue when a step after them fails', async ()
 test.each([
   ['is outdated', ''],
   ['was lost in a failed upgrade', 'alter table extra.leave drop constraint leave_reason_check'],
-])('may drop a declared check that %s', async (_state, damage) => {
+])('a migration may drop a declared check that %s', async (_state, damage) => {
   const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
   const extra = await folder({
     '001_a.sql': `create schema extra; create table extra.leave (reason text check (reason in ('ILL', 'OTHER'))); insert into extra.leave values ('ILL')`,
@@ -112,7 +112,7 @@ test.each([
   await expect(query(url, `insert into extra.leave values ('ILL')`)).rejects.toMatchObject({ constraint: 'leave_reason_check' })
 })
 
-test('leave no table open that does not say why', async () => {
+test('every table that is not declared open gets row-level security', async () => {
   const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
   const extra = await folder({
     '001_a.sql': `create schema extra; create table extra.scoped (path text); create table extra.silent (n int); create table extra.known (n int);
@@ -133,7 +133,7 @@ test('leave no table open that does not say why', async () => {
   await Promise.all([app.end(), jobs.end()])
 })
 
-test('keep the values of a column as its table declares them: a new one needs no migration, one still in use cannot go', async () => {
+test('a declared value can be added without a migration, but not removed while rows use it', async () => {
   const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
   const extra = await folder({
     '001_a.sql': `create schema extra; create table extra.leave (reason text check (reason in ('ILLNESS', 'OTHER')), note text)`,
@@ -156,7 +156,7 @@ test('keep the values of a column as its table declares them: a new one needs no
   await client.end()
 })
 
-test('may give a value another name: what the table declared before does not stand in the way', async () => {
+test('a migration can rename a value despite the previous check', async () => {
   const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
   const extra = await folder({ '001_a.sql': 'create schema extra; create table extra.leave (reason text)' })
   const withReasons = (...reason: string[]) => migrate(url, [declaring(extra, reason)])
@@ -171,10 +171,10 @@ test('may give a value another name: what the table declared before does not sta
   await client.end()
 })
 
-test('need no superuser: an owner who may make roles, or for whom they were made', async () => {
+test('an owner who may create roles can migrate without being a superuser', async () => {
   const owner = `owner_${randomBytes(4).toString('hex')}`
   await admin(`create role ${owner} login createrole password 'secret'`)
-  // The roles are there already, made by somebody else, as on a server with two databases.
+  // The roles already exist and were created by another user, as on a server with two databases.
   await admin(`grant yigongli_app, yigongli_jobs to ${owner} with admin option`)
   try {
     const url = new URL(databaseUrl(inject('adminUrl'), await emptyDatabase(owner)))

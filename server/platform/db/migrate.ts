@@ -122,9 +122,9 @@ async function hasTable(client: pg.Client, table: string): Promise<boolean> {
 }
 
 /**
- * What happened is read in the order of transactions (../events/projections.ts). A server that was filled from a dump counts them from its own beginning: what is
- * written then would stand before everything that has been read, and never be seen.
- * @throws Error with the command that mends it
+ * Projections read events in transaction id order (../events/projections.ts). A server restored from a dump restarts its ids, so new events
+ * would sort before the cursors and never be read.
+ * @throws Error with the command that fixes it
  */
 async function assertTransactionCounter(client: pg.Client): Promise<void> {
   if (!(await hasTable(client, 'platform.event'))) return
@@ -133,7 +133,7 @@ async function assertTransactionCounter(client: pg.Client): Promise<void> {
       pg_snapshot_xmax(pg_current_snapshot())::text as next`)
   const last = BigInt(rows[0]?.last ?? 0)
   if (last < BigInt(rows[0]?.next ?? 0)) return
-  // PostgreSQL keeps the state of 2^20 transactions in a file, and begins a new one only at a whole number of them.
+  // PostgreSQL stores the status of 2^20 transactions per file, and starts a new file only at a multiple of that.
   const from = ((last >> 20n) + 1n) << 20n
   throw new Error(
     '数据库是用 pg_dump 恢复到新服务器的：新服务器的事务编号落后于已有记录，新写的内容不会出现在统计和待办里。\n' +

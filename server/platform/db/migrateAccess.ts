@@ -10,8 +10,8 @@ export async function syncAccess(client: pg.Client, schemas: string[], tables: r
 }
 
 /**
- * Puts row-level security before each table that has none and is not declared open. The rows of a table with a `path` are then those of the
- * caller's scope; of any other table the web side sees none until a migration writes a policy.
+ * Enables row-level security on each table that lacks it and is not declared `open`. A table with a `path` then shows the rows in the
+ * caller's scope. Any other table shows the web role nothing until a migration adds a policy.
  */
 async function enableRowSecurity(client: pg.Client, schemas: string[], tables: readonly TableDefinition[]): Promise<void> {
   const open = tables.flatMap((table) => (table.open === undefined ? [] : [table.table]))
@@ -37,8 +37,8 @@ async function grant(client: pg.Client, schemas: string[]): Promise<void> {
     await client.query(`grant select, insert, update, delete on all tables in schema ${schema} to yigongli_app, yigongli_jobs`)
     await client.query(`grant usage on all sequences in schema ${schema} to yigongli_app, yigongli_jobs`)
   }
-  // What happened and who looked can be added to, never changed; when and in which transaction the database says itself: one row that came from
-  // the future kept the platform from starting.
+  // Events and audit rows are append-only. Only the database sets their time and transaction id, because one row with a future id would
+  // prevent the platform from starting.
   await client.query(`
     revoke update, delete, truncate on platform.event, platform.audit, platform.witness_end, platform.withdrawal from yigongli_app, yigongli_jobs;
     revoke insert on platform.event, platform.audit from yigongli_app, yigongli_jobs;
@@ -48,8 +48,8 @@ async function grant(client: pg.Client, schemas: string[]): Promise<void> {
 }
 
 /**
- * The queue keeps its tables closed to everybody but the owner; here the worker reads and writes them, and others add jobs by `platform.add_job`.
- * Everything else is taken back: whoever may put a trigger on a table runs code as the next one who writes there, the owner too.
+ * Grants the worker role read and write access to the queue's owner-only tables; other roles use `platform.add_job`. All other privileges
+ * are revoked: a role that can create a trigger can run code as any role that writes to the table, including the owner.
  */
 async function openQueue(client: pg.Client): Promise<void> {
   await client.query(`
@@ -66,8 +66,8 @@ async function openQueue(client: pg.Client): Promise<void> {
 }
 
 /**
- * Nobody but the owner puts anything where the owner's code looks names up. A `security definer` function finds types and tables in the caller's
- * temporary schema first unless its path names `pg_temp` last, whatever its migration wrote.
+ * Lets only the owner create objects where the owner's code resolves names. A `security definer` function searches the caller's temporary
+ * schema first unless its search path ends with `pg_temp`, so that path is set here, whatever the migration wrote.
  * Source: PostgreSQL, CREATE FUNCTION, "Writing SECURITY DEFINER Functions Safely".
  */
 async function closeToOthers(client: pg.Client, schemas: string[]): Promise<void> {

@@ -1,4 +1,4 @@
-/** Value checks: the constraints that keep a column within the list its table declares (`Placement.values`). A new value needs no migration. */
+/** Value checks: the constraints that keep a column within the list its table declares (`TableDefinition.values`). A new value needs no migration. */
 import pg from 'pg'
 import type { TableDefinition } from './tables.ts'
 

@@ -1,18 +1,18 @@
-/** Pages of a list sorted by a moment and then by id, newest first. The mark of the next page is where this one ended. */
+/** Keyset pagination by timestamp and id, newest first. The cursor is the position of a page's last row. */
 import { type RawBuilder, sql } from './database.ts'
 import { invalidCursor } from '../runtime/errors.ts'
 import { isDay, isId } from '../runtime/inputPatterns.ts'
 
-/** SQL: the moment in this column to the microsecond, as `pageOf` takes it. */
+/** SQL: this column's timestamp with microseconds, in the format that `pageOf` expects. */
 export const keyOfMoment = (column: RawBuilder<unknown>): RawBuilder<string> =>
   sql<string>`to_char(${column} at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')`
 
 const mark = /^((\d{4}-\d\d-\d\d)T\d\d:\d\d:\d\d\.\d{6}Z)~(.{36})$/
 
 /**
- * SQL: does it come after the last page?
- * @param sorted the columns of moment and id; `rising`: the earliest first
- * @throws DomainError INVALID on anything but a mark `pageOf` has given
+ * SQL: does the row come after the cursor?
+ * @param sorted the timestamp and id columns; `rising`: oldest first
+ * @throws DomainError INVALID unless the cursor has the format of `pageOf`
  */
 export function afterCursor(
   cursor: string | undefined,
@@ -24,14 +24,14 @@ export function afterCursor(
   return sql<boolean>`(${sorted.at}, ${sorted.id}) ${sorted.rising === true ? sql`>` : sql`<`} (${at}::timestamptz, ${id}::uuid)`
 }
 
-/** One page of rows that were read one too many, and the mark of the next. @param markOf of the last row on it, as the list reads it */
+/** Builds a page and the next cursor from up to `limit + 1` rows. @param markOf makes the cursor from the page's last row */
 export function pageBy<Row>(rows: readonly Row[], limit: number, markOf: (last: Row) => string): { items: Row[]; next: string | null } {
   const items = rows.slice(0, limit)
   const last = rows.length > limit ? items.at(-1) : undefined
   return { items, next: last === undefined ? null : markOf(last) }
 }
 
-/** The same, sorted by moment and id. @param rows with `keyOfMoment` as their `key` */
+/** `pageBy` for rows sorted by timestamp and id. @param rows with `keyOfMoment` as their `key` */
 export function pageOf<Row extends { id: string; key: string }>(rows: readonly Row[], limit: number) {
   const { items, next } = pageBy(rows, limit, ({ key, id }) => `${key}~${id}`)
   return { items: items.map(({ key: _key, ...row }) => row), next }

@@ -1,10 +1,10 @@
-/** The processes of the house hear each other through PostgreSQL's NOTIFY. It holds a connection only in a process that listens. */
+/** Publish/subscribe between the app's processes over PostgreSQL LISTEN/NOTIFY. Only a listening process holds a connection. */
 import type pg from 'pg'
 import type { Intercom } from '#video'
 import { openPool } from './database.ts'
 
 export function openIntercom(url: string, channel: 'video'): Intercom & { close(): Promise<void> } {
-  // Of its own: whoever speaks may hold the last connection of theirs.
+  // A separate pool, because the publisher may be holding the last connection of its own pool.
   const pool = openPool(url, 'app', 2)
   let listening: Promise<() => void> | undefined
 

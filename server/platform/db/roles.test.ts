@@ -1,7 +1,6 @@
 /**
- * The accounts with which the platform runs. Seen to fail: with the sides as roles of one login, which `reset role` left (the owner, a superuser,
- * stood behind the web); with search paths of `pg_catalog` alone (a type of the web's own in `pg_temp` ran as the owner and made the web a superuser); with
- * all rights on the tables of the queue (a trigger of the worker's did the same).
+ * The runtime database logins cannot gain privileges. Covers three ways to become a superuser: `reset role` on a login shared with the
+ * owner, a type in `pg_temp` when a function's search path is only `pg_catalog`, and a trigger on the job queue's tables.
  */
 import type pg from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -13,7 +12,7 @@ let place: TestDatabase
 let pools: Record<'app' | 'jobs', Pool>
 beforeAll(async () => {
   place = await createTestDatabase()
-  // As earlier versions left it, and a migration that forgot what to write behind `security definer`.
+  // Privileges left by earlier versions, and a `security definer` function without a search path.
   await onServer(
     place.url,
     `grant all on all tables in schema graphile_worker to yigongli_jobs; grant create on schema public to public;
@@ -47,7 +46,7 @@ describe.each(['app', 'jobs'] as const)('the login of %s', (side) => {
     }
   }
 
-  test('is no superuser and cannot become one', async () => {
+  test('is not a superuser and cannot become one', async () => {
     const owner = new URL(place.url).username
     expect(await says('reset role')).toBe('is itself')
     expect(await says('reset session authorization')).toBe('is itself')
@@ -57,14 +56,14 @@ describe.each(['app', 'jobs'] as const)('the login of %s', (side) => {
     expect(await says(`alter role current_user superuser`)).toBe('42501')
   })
 
-  test('does not say when something happened, nor who did it before', async () => {
+  test('cannot set an event’s transaction id or change an audit row', async () => {
     const event = `insert into platform.event (county, id, type, node_id, path, subject_id, data, transaction)
       values ('530000', gen_random_uuid(), 'x', gen_random_uuid(), 'a/', gen_random_uuid(), '{}', '9000000000000000000')`
     expect(await says(event)).toBe('42501')
     expect(await says(`update platform.audit set actor_name = '别人'`)).toBe('42501')
   })
 
-  test('reads no file of the server, runs no program and owns nothing', async () => {
+  test('cannot read server files or run programs, and owns nothing', async () => {
     expect(await says(`select pg_read_file('postgresql.conf')`)).toBe('42501')
     expect(await says(`copy (select 1) to program 'true'`)).toBe('42501')
     expect(await says('create table platform.mine (n int)')).toBe('42501')
@@ -89,12 +88,12 @@ describe.each(['app', 'jobs'] as const)('the login of %s', (side) => {
   const ownTrigger = `create function pg_temp.rise() returns trigger language plpgsql as $$ ${rise} return new; end $$;
     create trigger rise before insert on graphile_worker._private_jobs for each row execute function pg_temp.rise(); ${addJob}`
 
-  test('has no place for code that the owner would run', async () => {
+  test('cannot create code that the owner would run', async () => {
     expect(await says(addJob)).toBe('is itself')
     expect([await says(ownType), await says(ownTrigger)]).toEqual(['42501', '42501'])
   })
 
-  test('has its code run by nobody else, even where it may make temporary things', async () => {
+  test('cannot make another role run its code, even with the temporary privilege', async () => {
     const database = new URL(place.url).pathname.slice(1)
     await onServer(place.url, `grant temporary on database ${database} to yigongli_${side}`)
     try {
@@ -104,7 +103,7 @@ describe.each(['app', 'jobs'] as const)('the login of %s', (side) => {
     }
   })
 
-  test('holds nothing but rows, by itself, by its role or as anybody', async () => {
+  test('has only data privileges, whether directly, through its role or through PUBLIC', async () => {
     const found = await transact(pools[side], (ctx) =>
       ctx.query(sql<{ what: string }>`
         with mine as (select oid from pg_roles where pg_has_role(current_user, oid, 'member') union all select 0),
@@ -130,10 +129,10 @@ describe.each(['app', 'jobs'] as const)('the login of %s', (side) => {
   })
 })
 
-// Was: no start brought it back, since only a login that could not enter was made anew.
-test('what a login has set for itself is gone at the next start', async () => {
+// A login with harmful settings can still connect, so repairing only logins that cannot connect is not enough.
+test('a login’s own session defaults are reset at the next start', async () => {
   const login = await pools.app.connect()
-  // Other tests sign in with the same account: in their databases only what harms nobody is set.
+  // Other tests share this login, so the server-wide setting must be harmless.
   await login.query(`alter role current_user set extra_float_digits = 0`)
   await login.query(`alter role current_user in database ${new URL(place.url).pathname.slice(1)} set default_transaction_read_only = on`)
   login.release()
@@ -146,7 +145,7 @@ test('what a login has set for itself is gone at the next start', async () => {
   expect(now).toEqual({ readOnly: 'off', digits: '1' })
 })
 
-test('the web side cannot become the side of the jobs, which sees all rows', async () => {
+test('the web role cannot switch to the worker role, which sees all rows', async () => {
   const client = await pools.app.connect()
   await expect(client.query('set role yigongli_jobs')).rejects.toMatchObject({ code: '42501' })
   client.release()

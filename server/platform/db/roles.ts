@@ -1,23 +1,23 @@
 /**
- * The accounts with which the running platform signs in to PostgreSQL. They own nothing and can become nobody else, so that whoever gets a
- * statement of their own past the web side stands behind row-level security all the same. The owner named by `DATABASE_URL` only migrates.
+ * The PostgreSQL logins used at runtime. They own nothing and cannot switch to a more privileged role, so row-level security also applies
+ * to SQL injected through the web server. The owner in `DATABASE_URL` only runs migrations.
  *
- * Their names and passwords follow from the owner's, so that every process with the same `DATABASE_URL` knows them and nothing need be kept.
+ * Names and passwords are derived from the owner's, so every process with the same `DATABASE_URL` knows them and nothing is stored.
  */
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto'
 import pg from 'pg'
 
-/** Which wall a connection stands behind: `app` is bound by row-level security, `jobs` sees all rows, `owner` migrates. */
+/** A connection's database role: `app` is bound by row-level security, `jobs` sees all rows, `owner` migrates. */
 export type Wall = 'app' | 'jobs' | 'owner'
 
-/** What each may do stands with these roles, which nobody signs in as: `app` is bound by row-level security, `jobs` sees all rows. */
+/** The `nologin` roles that hold the privileges: `app` is bound by row-level security, `jobs` sees all rows. */
 const groups = { app: 'yigongli_app', jobs: 'yigongli_jobs' } as const
 type Side = keyof typeof groups
 const sides = Object.keys(groups) as Side[]
-/** What is put behind the name of the owner. */
+/** Suffixes added to the owner's name to form the login names. */
 const endings: Record<Side, string> = { app: 'web', jobs: 'worker' }
 
-/** The connection of one side, from that of the owner. Without a password there, the server trusts whoever connects, and here too. */
+/** Derives a role's URL from the owner's. If the owner has no password (trust authentication), neither does the role. */
 export function loginUrl(url: string, wall: Wall): string {
   if (wall === 'owner') return url
   const login = new URL(url)
@@ -26,9 +26,7 @@ export function loginUrl(url: string, wall: Wall): string {
   return login.href
 }
 
-/**
- * What PostgreSQL keeps of a password (RFC 5803), so that the password itself is in no statement and no log.
- */
+/** The SCRAM verifier (RFC 5803), so that the password itself appears in no statement or log. */
 function verifierOf(password: string): string {
   const salt = randomBytes(16)
   const salted = pbkdf2Sync(password, salt, 4096, 32, 'sha256')
@@ -50,13 +48,13 @@ const mayEnter = async (url: string): Promise<boolean> => {
   }
 }
 
-/** Another process changes the same role at this moment: then it may have done it for us. */
+/** Another process is changing the same role, and may already have made this change. */
 const isConcurrent = ({ message }: Error) => message.startsWith('tuple concurrently ')
 
 /**
- * Makes the roles and logins that are missing, and takes back what they have set for themselves. They belong to the whole server, so another database may be making them too.
- * @param owner connected as the owner of the database
- * @throws Error when the owner may not make them
+ * Creates missing roles and logins and resets their settings. Roles are server-wide, so another database may be creating them too.
+ * @param owner connected as the database owner
+ * @throws Error when the owner may not create them
  */
 export async function makeLogins(owner: pg.Client, url: string): Promise<void> {
   for (const side of sides) {
@@ -80,8 +78,8 @@ export async function makeLogins(owner: pg.Client, url: string): Promise<void> {
 }
 
 /**
- * Whoever holds a login may set how all its sessions begin, for example that they only read: that would stop the platform, and outlast every restart.
- * Settings that only a superuser may make stay.
+ * Resets a login's session defaults. An attacker with the login could set them, for example to read-only, which would stop the platform
+ * even after a restart. Superuser-only settings are kept.
  */
 async function forgetSettings(owner: pg.Client, name: string): Promise<void> {
   const { rows } = await owner.query<{ change: string }>(

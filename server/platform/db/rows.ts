@@ -1,6 +1,6 @@
 /**
- * Rows whose columns are named once: `areaCode` is written into `area_code`, each value as its column takes it, and read back as `areaCode`
- * (database.ts). What is undefined is not named.
+ * SQL builders that write objects as rows: `areaCode` goes to `area_code`, converted to the column's type, and is read back as `areaCode`
+ * (database.ts). Undefined properties are omitted.
  */
 import { type RawBuilder, sql } from './database.ts'
 
@@ -10,34 +10,34 @@ const columnOf = (name: string) => name.replaceAll(/[A-Z]/g, (letter) => `_${let
 const column = (name: string) => sql.ref(columnOf(name))
 const namedIn = (row: Row) => Object.keys(row).filter((name) => row[name] !== undefined)
 
-/** Whatever any of these rows names. */
+/** All property names that are defined in any of the rows. */
 function namesOf(rows: readonly Row[]): string[] {
   const names = new Set<string>()
   for (const row of rows) for (const name of namedIn(row)) names.add(name)
   return [...names]
 }
 
-/** What PostgreSQL makes into a row: bytes as text, the rest as JSON. */
+/** A row as JSON input for PostgreSQL, with buffers as hex text. */
 const asJson = (row: Row) =>
   Object.fromEntries(
     namedIn(row).map((name) => [columnOf(name), Buffer.isBuffer(row[name]) ? `\\x${row[name].toString('hex')}` : row[name]]),
   )
 
-/** SQL: rows as a relation with the columns of their table; those that are not named are null. */
+/** SQL: rows as a relation with the columns of their table; omitted columns are null. */
 export const relation = (table: string, rows: readonly Row[]): RawBuilder<unknown> =>
   sql`jsonb_populate_recordset(null::${sql.table(table)}, ${JSON.stringify(rows.map(asJson))}::jsonb)`
 
 /**
- * SQL: a short list whose length the planner is not told. Told of two, it finds that a plan for ten costs more, and makes a new one at every call: for a
- * statement that goes by key that costs more than to run it.
+ * SQL: a short array whose length is hidden from the planner. Otherwise a plan for two elements looks cheaper than the generic plan for
+ * ten, so PostgreSQL replans every call. For a lookup by key, that costs more than execution.
  *
- *     where id = any(${few(ids, 'uuid')})
+ *     where id = any(${opaqueArray(ids, 'uuid')})
  */
 export const opaqueArray = (values: readonly unknown[], type: string): RawBuilder<unknown> =>
   sql`(select ${values}::${sql.raw(type)}[])::${sql.raw(type)}[]`
 
 /**
- * SQL: new rows, one, many or none. What none of them names has the default of its column; what only some name is null in the others.
+ * SQL: inserts zero or more rows. A column that all rows omit gets its default; one that only some omit is null in those.
  *
  *     await ctx.query(insert('plans.kit', { county, id, ...content, contentHash }))
  */
@@ -48,7 +48,7 @@ export function insert(table: string, rows: Row | readonly Row[]): RawBuilder<un
   return sql`insert into ${sql.table(table)} (${columns}) select ${columns} from ${relation(table, all)}`
 }
 
-/** SQL: new rows, or other values in those that are there. @param key the columns by which they are known */
+/** SQL: upserts rows. @param key the conflict columns */
 export function put(table: string, key: readonly string[], rows: Row | readonly Row[]): RawBuilder<unknown> {
   const all = [rows].flat() as readonly Row[]
   if (all.length === 0) return sql`select`
@@ -56,7 +56,7 @@ export function put(table: string, key: readonly string[], rows: Row | readonly 
   return sql`${insert(table, all)} on conflict (${sql.join(key.map(column))}) do update set ${sql.join(others.map((name) => sql`${column(name)} = excluded.${column(name)}`))}`
 }
 
-/** SQL: other values in the row of this key, whose version goes on by one. */
+/** SQL: updates the row with this key and increments its version. */
 export function update(table: string, key: Row, row: Row): RawBuilder<unknown> {
   const changes = namedIn(row).map((name) => sql`${column(name)} = n.${column(name)}`)
   const isIt = Object.entries(key).map(([name, value]) => sql`t.${column(name)} = ${value}`)
@@ -66,12 +66,12 @@ export function update(table: string, key: Row, row: Row): RawBuilder<unknown> {
 }
 
 /**
- * SQL: a new row, or an update of the one that is there. Two new ones that arrive together collide; the second is done again and finds the first.
+ * SQL: inserts or updates a row. Two concurrent inserts conflict; the second transaction is retried and finds the first one's row.
  *
  *     await ctx.query(save('plans.kit', before, { county, id }, { ...content, contentHash }, { path }))
  *
  * @param before the row of this key as it was read; undefined when there is none
- * @param first what a new row has besides, and keeps
+ * @param first columns that are set only on insert
  */
 export const save = (table: string, before: object | undefined, key: Row, row: Row, first: Row = {}): RawBuilder<unknown> =>
   before === undefined ? insert(table, { ...key, ...first, ...row }) : update(table, key, row)

@@ -1,24 +1,24 @@
-/** Where each table of the platform lives when there are many machines (ARCHITECTURE.md §5). */
+/** Metadata of the platform's tables: placement in a distributed database, row-level security, value lists and encrypted columns. */
 
 /** `reference`: small, on every node · `distributed`: split by the named column · `local`: on the coordinator only. */
 export type TableDefinition = {
   table: string
   /**
-   * Why the web side may see all of its rows. Without a reason the table stands behind row-level security: whoever asks sees the scope of their
-   * post and their own records. `migrate` closes every table that says nothing.
+   * Why the web role may see all rows. Without a reason, `migrate` enables row-level security: callers see only their post's scope and
+   * their own records.
    */
   open?: string
   /** The zone that writes it; the other holds a copy that only the exchange writes. Absent: each zone has rows of its own, and none crosses. */
   master?: 'extranet' | 'intranet'
-  /** Columns that hold one of a list of values, a vocabulary of the contract above all. `migrate` keeps their checks the same as the list. */
+  /** Allowed values per column, usually an enum from the contract. `migrate` keeps the check constraints in sync. */
   values?: Readonly<Record<string, readonly string[]>>
-  /** Columns that hold what `Secrets.seal` made, so that they can be sealed anew under another key. */
+  /** Columns encrypted with `Secrets.seal`, listed so that key rotation can re-encrypt them. */
   sealed?: readonly Sealed[]
 } & ({ placement: 'reference' | 'local' } | { placement: 'distributed'; by: 'county' | 'account_id' })
 
 export interface Sealed {
   column: string
-  /** The keyed hash by which it is found, and of what: of the whole text unless `of` takes a part. */
+  /** The keyed lookup hash. It covers the whole text unless `of` selects a part. */
   hash?: { column: string; kind: string; of?: (text: string) => string }
 }
 

@@ -1,6 +1,6 @@
-/** Finding a text by any characters in it. */
+/** Substring search. */
 import { type RawBuilder, sql } from './database.ts'
 
-/** SQL: does the text contain what was typed, whatever the case? Answered by an index on `platform.grams` of exactly this text where there is one. */
+/** SQL: case-insensitive substring match. Uses an index on `platform.grams` of exactly this expression, if one exists. */
 export const contains = (text: RawBuilder<unknown>, typed: string): RawBuilder<boolean> =>
   sql<boolean>`(position(lower(${typed}) in lower(${text})) > 0 and platform.grams(${text}) @> platform.sought(${typed}))`

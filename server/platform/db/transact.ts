@@ -1,4 +1,4 @@
-/** Running work in a transaction of its own. */
+/** Runs work in a transaction. */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type pg from 'pg'
 import { type Caller, nobody, ownRecord, rowSecuritySettings } from './caller.ts'
@@ -7,12 +7,12 @@ import { Context, finish, type Pause } from './context.ts'
 import { isCollision, type Pool, sendTogether } from './database.ts'
 import { DomainError } from '../runtime/errors.ts'
 
-/** Is a transaction open around the work that runs now? */
+/** Whether the current async context is inside a transaction. */
 const around = new AsyncLocalStorage<boolean>()
 
 /**
- * Said before anything slow: a password, a picture, a paper, a message to another machine. Inside a transaction it would hold a connection that
- * others wait for, and hold back every projection. Do it between two transactions (`handleInSteps`, `Job.steps`).
+ * Call before slow work: password hashing, images, documents, network calls. Inside a transaction, that work would hold a connection and
+ * block every projection. Do it between two transactions (`handleInSteps`, `Job.steps`).
  * @throws Error inside a transaction
  */
 export function assertNoTransaction(what: string): void {
@@ -21,25 +21,24 @@ export function assertNoTransaction(what: string): void {
 
 interface TransactOptions {
   caller?: Caller
-  /** Whose own records row-level security shows, beside the caller's scope. Default: the caller's. A group names all of its callers. */
+  /** Own-record ids that row-level security shows in addition to the scope. Default: the caller's. A batch lists all its callers'. */
   selves?: readonly string[]
-  /** The work only reads (it may audit): without an audit row the answer need not wait for the commit. */
+  /** The work only reads (it may audit): without an audit row the response need not wait for the commit. */
   reads?: boolean
   /**
-   * `once`: the same few statements over and over, each by key. `each`: what is asked for decides the way, as the size of a scope does; planned
-   * for all scopes alike, fifteen rows of a small one are looked for along the order of two million.
-   * Default: as PostgreSQL thinks best.
+   * `once`: generic plans, for a few repeated lookups by key. `each`: custom plans, when parameters such as the scope's size matter; a
+   * generic plan may scan two million rows to find fifteen in a small scope. Default: PostgreSQL decides.
    */
   planned?: 'once' | 'each'
   now?: Date
-  /** Nobody else uses the database yet: slow work may be done inside (the demo is put). */
+  /** Allows slow work inside the transaction, when the database has no other users yet (demo seeding). */
   alone?: boolean
   pause?: Pause | undefined
 }
 
 /**
- * Runs `work` in one transaction and commits. Opening travels together with the first statement, and events, audit
- * and commit travel together: a simple write is two round trips.
+ * Runs `work` in one transaction and commits. `begin` is sent with the first statement, and events and audit rows with the commit, so a
+ * simple write takes two round trips.
  * @throws whatever `work` throws, after a rollback
  */
 export async function transact<T>(pool: Pool, work: (ctx: Context) => Promise<T>, options: TransactOptions = {}): Promise<T> {
@@ -67,7 +66,7 @@ export async function transact<T>(pool: Pool, work: (ctx: Context) => Promise<T>
     await (ctx.closing ?? finish(client, ctx))
   } catch (error) {
     ctx.end()
-    // What `last` has sent ends the transaction either way.
+    // The commit that `last` has sent ends the transaction either way.
     await release(client, ctx.closing === undefined ? client.query('rollback') : ctx.closing.catch(() => {}))
     if (error instanceof DomainError && ctx.hasLasting) await transact(pool, (again) => again.doLasting(ctx), { caller })
     throw error
@@ -78,7 +77,7 @@ export async function transact<T>(pool: Pool, work: (ctx: Context) => Promise<T>
   return result as T
 }
 
-/** Gives the connection back when its last statement is done; one that failed is not used again. */
+/** Releases the connection after its last statement, or discards it if that statement failed. */
 function release(client: pg.PoolClient, last: Promise<unknown>): Promise<void> {
   return last.then(
     () => client.release(),
@@ -87,8 +86,8 @@ function release(client: pg.PoolClient, last: Promise<unknown>): Promise<void> {
 }
 
 /**
- * `transact`, and again when another transaction came between: a deadlock, a serialization failure, or a key that another wrote at
- * the same moment. The second time the work sees what the other wrote, so a request that was sent twice at once is one record.
+ * `transact` with retries after a deadlock, serialization failure or unique violation. The retry sees the other transaction's writes, so
+ * two concurrent copies of a request create one record.
  */
 export async function transactWithRetry<T>(
   pool: Pool,
@@ -104,7 +103,7 @@ export async function transactWithRetry<T>(
   }
 }
 
-/** Opens the transaction, tells row-level security who acts, how statements are planned, and what time it is when a test has set the clock. */
+/** SQL: `begin`, then the settings for row-level security, plan caching and the test clock. */
 const opening = (caller: Caller, selves: readonly string[], planned: TransactOptions['planned']): string =>
   [
     'begin',

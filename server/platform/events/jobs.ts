@@ -14,26 +14,26 @@ import { loginUrl } from '../db/roles.ts'
 export type Job = {
   /** `module.verb`. */
   name: string
-  /** When it runs by itself, one at a time, as a crontab pattern in UTC (Asia/Shanghai is eight hours ahead); absent: only when added. */
+  /** Schedule as a crontab pattern in UTC (Asia/Shanghai is UTC+8); runs never overlap. Absent: runs only when added. */
   cron?: string
-  /** Takes many seconds: it runs beside the others, never in their place. */
+  /** Takes many seconds, so it runs in a separate worker and never blocks quick jobs. */
   slow?: true
 } & (
   | {
       /**
-       * Keep it short: while a transaction that has written is open, no projection moves. Much work is done in portions: the answer
-       * `'again'` commits this one and calls it again soon.
+       * Keep it short: an open write transaction blocks all projections. Split large work into batches: returning `'again'` commits this
+       * batch and runs the next one soon.
        */
       work(ctx: Context, payload: Record<string, unknown>): Promise<void | 'again'>
     }
-  /** With slow work in it: transactions are opened by `within` where they are needed. */
+  /** For jobs with slow work: open transactions with `within` only where needed. */
   | { steps(within: RunInTransaction, payload: Record<string, unknown>): Promise<void | 'again'> }
 )
 
 interface Added {
   /** The same key replaces a job that has not run yet. */
   key?: string
-  /** Jobs with a lower number run first; how many others the same person waits for, so that nobody is behind all of them. */
+  /** Priority; lower runs first. Pass the requester's number of pending jobs, so that other users do not wait behind them all. */
   behind?: number
 }
 
@@ -42,19 +42,19 @@ export async function addJob(ctx: Context, name: string, payload: Record<string,
   await ctx.query(sql`select platform.add_job(${name}, ${JSON.stringify(payload)}::json, ${key ?? null}, ${behind})`)
 }
 
-/** Does one portion of a job. */
+/** Runs one batch of a job. */
 export const runJobBatch = (pool: Pool, job: Job, payload: Record<string, unknown> = {}): Promise<void | 'again'> =>
   'steps' in job ? job.steps((work) => transact(pool, work), payload) : transact(pool, (ctx) => job.work(ctx, payload))
 
 const restartMilliseconds = 2000
 const restsAsLong = 4
 
-/** Jobs at a time: those that everybody waits for, and slow ones beside them. */
+/** Concurrency of the quick and the slow worker. */
 const atOnce = { quick: 3, slow: 1 }
 
-/** Runs jobs until stopped; when the database goes away and comes back, it goes on. */
+/** Runs jobs until stopped, and resumes after a database outage. */
 export async function runJobs(url: string, pool: Pool, jobs: readonly Job[], log: Logger): Promise<{ stop(): Promise<void> }> {
-  // Ours, so that it hears of a connection that breaks until the last one is given back: what the worker opens itself it forgets too early.
+  // Our own pool handles connection errors until the last one is released; graphile-worker removes its own listeners too early.
   const connections = new pg.Pool({ connectionString: loginUrl(url, 'jobs'), max: 4 })
   connections.on('error', () => {})
   connections.on('connect', (client) => client.on('error', () => {}))
@@ -84,7 +84,7 @@ export async function runJobs(url: string, pool: Pool, jobs: readonly Job[], log
   }
 }
 
-/** @returns stops it */
+/** @returns a stop function */
 async function keepRunning(
   connections: pg.Pool,
   pool: Pool,
@@ -99,7 +99,7 @@ async function keepRunning(
       concurrency,
       noHandleSignals: true,
       pollInterval: 1000,
-      // Its own tables know only the real time; a clock that a test has set is Node's.
+      // The queue's SQL uses real time; only Node's time follows a test clock.
       useNodeTime: clockAhead() !== 0,
       parsedCronItems: parseCronItems(
         jobs.flatMap(({ name, cron }) => (cron === undefined ? [] : [{ task: name, match: cron, options: { queueName: name } }])),
@@ -126,16 +126,16 @@ async function keepRunning(
 }
 
 /**
- * graphile-worker waits for nobody when it writes down that a job failed; if the database is away then, that promise is lost, and Node
- * would end the process. The job itself stays in its table and is done later. Anything else unhandled ends the process as always.
+ * graphile-worker does not await the write that records a failed job. During a database outage that unhandled rejection would end the
+ * process, so it is ignored; the job stays queued and runs later. Any other unhandled rejection still ends the process.
  */
 function endUnlessAway(error: unknown): void {
   if (!isDatabaseAway(error)) throw error
 }
 
 /**
- * Does a job, portion by portion, and between two of them waits four times as long as one took: those who wait for an answer go first, and
- * a minute's work is spread over the minute. What the worker writes down of a failure is without the values that PostgreSQL quotes.
+ * Runs a job in batches, sleeping four times as long as each took. This gives requests priority and spreads the load. The error that the
+ * worker stores omits the values that PostgreSQL quotes.
  */
 async function doJob(pool: Pool, job: Job, payload: Record<string, unknown>, log: Logger): Promise<void> {
   try {

@@ -1,6 +1,6 @@
 /**
- * After a key was changed, what the old one sealed or hashed is made anew under the present one, a portion at a time, while everything goes on:
- * rows are opened and found under either. When nothing bears the old number any more, `npm run keys` takes that key away.
+ * Online key rotation: re-encrypts and rehashes rows with the current key, in batches. Meanwhile both keys work for decryption and lookup.
+ * When no row uses the old key, `npm run keys` can remove it.
  */
 import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
@@ -8,7 +8,7 @@ import type { Job } from './jobs.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import type { TableDefinition, Sealed } from '../db/tables.ts'
 
-/** Rows of one portion. */
+/** Rows per batch. */
 const most = 500
 
 interface Column extends Sealed {
@@ -20,7 +20,7 @@ const columnsOf = (tables: readonly TableDefinition[]): Column[] =>
 const nameOf = ({ table, column }: Column) => `${table}.${column}`
 const ref = (name: string) => sql.ref(name)
 
-/** SQL: was this row made under another key than the present one? Hashes of the first key bear no number (../runtime/secrets.ts). */
+/** SQL: does this row use an old key? Hashes made with the first key have no version byte (../runtime/secrets.ts). */
 function isOld({ column, hash }: Column, { seal, find }: Secrets['numbers']) {
   const sealed = sql<boolean>`get_byte(${ref(column)}, 0) <> ${seal}`
   if (hash === undefined) return sealed
@@ -28,7 +28,7 @@ function isOld({ column, hash }: Column, { seal, find }: Secrets['numbers']) {
   return sql<boolean>`(${sealed} or ${number} <> ${find})`
 }
 
-/** Rows that still bear another key than the present one, by column; those without any are left out. What is counted is looked through again. */
+/** Counts the rows that still use an old key, for each column that has any, and schedules those columns for another pass. */
 export async function listRowsWithOldKeys(
   ctx: Context,
   secrets: Secrets,
@@ -45,14 +45,14 @@ export async function listRowsWithOldKeys(
   return counted
 }
 
-/** How far a column is, under which keys. */
+/** A column's rotation progress and the key versions it applies to. */
 interface Progress {
   bears: string
   after: string[] | null
   done: boolean
 }
 
-/** Makes one portion anew, along the primary key. @returns how far it is then */
+/** Re-encrypts one batch in primary key order. @returns the new progress */
 async function renew(ctx: Context, secrets: Secrets, one: Column, after: string[] | null): Promise<Pick<Progress, 'after' | 'done'>> {
   const keys = await ctx.query(sql<{ name: string; type: string }>`
     select a.attname::text as name, format_type(a.atttypid, a.atttypmod) as type
@@ -81,7 +81,7 @@ async function renew(ctx: Context, secrets: Secrets, one: Column, after: string[
   return { after: rows.at(-1)?.key ?? after, done: rows.length < most }
 }
 
-/** A key that was added or taken away is in the audit, whoever wrote the key file and however. */
+/** Audits added and removed keys, no matter how the key file was edited. */
 async function auditKeys(ctx: Context, { inventory }: Secrets): Promise<void> {
   const known = await ctx.find(sql<{ bears: string }>`select bears from platform.rekeyed where name = 'keys' for update`)
   if (known?.bears === inventory) return
@@ -90,7 +90,7 @@ async function auditKeys(ctx: Context, { inventory }: Secrets): Promise<void> {
   if (known !== undefined) ctx.audit({ operation: 'platform.keysChanged', county: '000000', subjectId: null, rows: 0 })
 }
 
-/** How far each column is stands in the database, so that a look costs nothing while no key has changed. */
+/** The rotation job. Progress per column is stored in the database, so a run is cheap while no key has changed. */
 export const rekeying = (secrets: Secrets, tables: readonly TableDefinition[]): Job => ({
   name: 'platform.rekey',
   cron: '*/5 * * * *',

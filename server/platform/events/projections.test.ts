@@ -1,4 +1,4 @@
-/** The tail of the events: nothing skipped, nothing twice, in order, whoever is slow and wherever it is killed. */
+/** Projections apply each event exactly once and in order, despite slow transactions and crashes. */
 import { randomUUID } from 'node:crypto'
 import pg from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
@@ -92,8 +92,8 @@ async function connect(url = place.url): Promise<pg.Client> {
 
 const all = (projection: Projection) => catchUp(pool, [projection])
 
-describe('the tail', () => {
-  test('to catch up is to read in one step what was committed, though an open transaction stands in the middle of it', async () => {
+describe('event reading', () => {
+  test('catches up in one step although an open transaction lies between the committed events', async () => {
     await write()
     await othersEnded(place.url)
     const slow = await connect()
@@ -106,7 +106,7 @@ describe('the tail', () => {
     expect(steps).toEqual([2])
   })
 
-  test('does not pass a transaction that is still open, and reads it in its place once it commits', async () => {
+  test('waits for an open transaction and reads its events in order after it commits', async () => {
     const slow = await connect()
     await slow.query('begin')
     counted = 1
@@ -115,7 +115,7 @@ describe('the tail', () => {
     await write()
     const projection = counter()
     expect((await step(pool, projection)).seen).toBe(0)
-    // A tail by position alone would have read 2 and 3 here and lost 1: seen to fail with that `where`.
+    // Reading by position alone would return 2 and 3 here and lose 1.
     expect(projection.order).toEqual([])
     await slow.query('commit')
     await slow.end()
@@ -123,7 +123,7 @@ describe('the tail', () => {
     expect(projection.order).toEqual([1, 2, 3])
   })
 
-  test('skips what was rolled back', async () => {
+  test('skips rolled-back events', async () => {
     const slow = await connect()
     await slow.query('begin')
     await slow.query(insert(99))
@@ -135,7 +135,7 @@ describe('the tail', () => {
     expect(projection.order).toEqual([1])
   })
 
-  test('is not held back by a transaction that only reads', async () => {
+  test('is not blocked by a read-only transaction', async () => {
     const reader = await connect()
     await reader.query('begin isolation level repeatable read')
     await reader.query('select count(*) from platform.event')
@@ -147,7 +147,7 @@ describe('the tail', () => {
     await reader.end()
   })
 
-  test('is held back by a writer in another database of the same server, which is why jobs write in short transactions', async () => {
+  test('is blocked by a write transaction in another database of the same server', async () => {
     const elsewhere = await connect(databaseUrl(place.url, 'postgres'))
     await elsewhere.query('begin')
     await elsewhere.query('select pg_current_xact_id()')
@@ -162,7 +162,7 @@ describe('the tail', () => {
     expect(await lag(pool, projection.name)).toBe(0)
   })
 
-  test('keeps the order of many writers, more than one batch of them', async () => {
+  test('keeps the order of events from many concurrent writers', async () => {
     await Promise.all(
       Array.from({ length: 120 }, () =>
         transact(pool, async (ctx) => {
@@ -174,13 +174,13 @@ describe('the tail', () => {
     await all(projection)
     expect(projection.order).toHaveLength(1200)
     expect(await kept(projection.name)).toEqual(Array.from({ length: 1200 }, (_, n) => n + 1))
-    // Each transaction wrote ten in a row; they are read in a row.
+    // Each transaction's ten events are read consecutively.
     for (let i = 0; i < 1200; i += 10) expect(projection.order[i + 9]).toBe((projection.order[i] ?? 0) + 9)
   })
 })
 
 describe('a step', () => {
-  test('that fails in the middle leaves nothing, and the next one does it once', async () => {
+  test('that fails is rolled back, and the next one applies the events once', async () => {
     await write()
     await write()
     let broken = true
@@ -195,7 +195,7 @@ describe('a step', () => {
     expect(projection.order).toEqual([1, 2])
   })
 
-  test('whose connection is killed in the middle leaves nothing, and the next one does it once', async () => {
+  test('whose connection is killed is rolled back, and the next one applies the events once', async () => {
     await write()
     const projection = counter()
     const killed: Projection = {
@@ -216,7 +216,7 @@ describe('a step', () => {
     expect(projection.order).toEqual([1])
   })
 
-  test('done by two workers at once is done by one of them', async () => {
+  test('run by several workers at once applies each event once', async () => {
     for (let n = 0; n < 30; n += 1) await write()
     const projection = counter()
     await Promise.all(Array.from({ length: 6 }, () => all(projection)))
@@ -224,7 +224,7 @@ describe('a step', () => {
     expect(projection.order).toEqual(Array.from({ length: 30 }, (_, n) => n + 1))
   })
 
-  test('without news takes no transaction number', async () => {
+  test('without new events uses no transaction id', async () => {
     await write()
     const projection = counter()
     await all(projection)
@@ -232,12 +232,12 @@ describe('a step', () => {
       transact(pool, (ctx) => ctx.get(sql`select xmax::text as "lockedBy" from platform.projection where name = ${projection.name}`))
     const before = await locked()
     for (let n = 0; n < 5; n += 1) await step(pool, projection)
-    // The row's last locker is still the one before, so no step took the lock, nor a number to take it with.
+    // The row's last locker is unchanged, so no step took the lock or a transaction id.
     expect(await locked()).toEqual(before)
   })
 })
 
-test('a rebuild reads everything again and ends where it was', async () => {
+test('a rebuild replays all events and restores missing data', async () => {
   for (let n = 0; n < 5; n += 1) await write()
   const projection = counter()
   await all(projection)
@@ -247,12 +247,12 @@ test('a rebuild reads everything again and ends where it was', async () => {
   expect(await lag(pool, projection.name)).toBe(0)
 })
 
-test('a projection that has not begun is as late as the oldest event', async () => {
+test('a projection that has not started has lag when events exist', async () => {
   await write()
   expect(await lag(pool, counter().name)).toBeGreaterThan(0)
 })
 
-test('a broken projection says why, without the values, and does not hold up the others', async () => {
+test('a failing projection records its error without data values and does not block the others', async () => {
   await write()
   const name = '张三丰'
   const broken: Projection = {
@@ -277,8 +277,8 @@ test('a broken projection says why, without the values, and does not hold up the
   expect(lines.join('')).not.toContain(name)
 })
 
-// Was: each took a step of its own, eight round trips, past every event that it did not listen to.
-test('those that listen to none of the events are moved past them together, and miss none that they do listen to', async () => {
+// A separate step would cost each projection eight round trips for events that it ignores.
+test('projections skip irrelevant events together and miss no relevant ones', async () => {
   const deaf = Array.from({ length: 12 }, () => ({ ...counter(), listens: ['other.', 'test.happ'] }))
   const [byName, byBeginning] = [{ ...counter(), listens: ['test.happened'] }, counter()]
   const every = [...deaf, byName, byBeginning]
@@ -297,13 +297,13 @@ test('those that listen to none of the events are moved past them together, and 
   expect((await transact(pool, (ctx) => ctx.query(movers))).length, 'transactions that moved them').toBeLessThan(deaf.length / 2)
 })
 
-// Was: each asked for itself ten times a second, a hundred transactions a second in a house where nothing happens.
-test('however many rest, one question asks for all of them', async () => {
+// If each polled ten times a second, an idle app would run a hundred transactions a second.
+test('idle projections share one polling query', async () => {
   const asked = async (projections: Projection[]) => {
     let questions = 0
     const counting = { ...pool, connect: () => ((questions += 1), pool.connect()) }
     const running = runProjections(counting, projections, openLog('error', { write: () => {} }), new Metrics(pool))
-    // By then all have read what there is.
+    // By then all projections have caught up.
     await expect.poll(() => questions).toBeGreaterThan(2 * projections.length)
     const before = questions
     const until = Date.now() + 1000

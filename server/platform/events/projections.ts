@@ -1,16 +1,14 @@
 /**
- * Projections read the events in commit order and keep something computed from them.
+ * Projections read events in commit order and maintain derived data.
  *
- * Order. Positions are handed out before commit, so a tail by position alone would skip a slow transaction. Events are read
- * by (transaction, position) and only those whose transaction is older than every open one (`pg_snapshot_xmin`): whatever
- * commits later sorts later, and nothing is passed.
+ * Order: positions are assigned before commit, so reading by position alone would skip a slow transaction. Events are read by (transaction,
+ * position), and only from transactions older than every open one (`pg_snapshot_xmin`), so none is skipped.
  *
- * The price. Any transaction of the whole server that has written and not ended, in whatever database, holds the tail back until
- * it ends; one that only reads holds nothing back. So jobs write in short transactions, our connections are ended after 60 s of
- * idling inside one, and the lag is a metric (docs/operations.md).
+ * Cost: an open write transaction in any database of the server blocks all projections; a read-only one does not. So jobs use short
+ * transactions, our connections are closed after 60 s idle in a transaction, and the lag is a metric (docs/operations.md).
  *
- * Each step reads the cursor `for update`, applies the events and moves the cursor in one transaction: an event counts once,
- * whichever worker runs it and wherever the process is killed.
+ * Each step locks the cursor, applies the events and moves the cursor in one transaction. An event is therefore applied exactly once, even
+ * with several workers or a crash.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Logger } from 'pino'
@@ -36,42 +34,41 @@ export interface Event {
 
 export interface Projection {
   name: string
-  /** Event types it listens to; `module.` means all that begin so. */
+  /** Event types it listens to; `module.` matches all types with that prefix. */
   listens: readonly string[]
   /** Applies events in order, inside the transaction that moves the cursor, after it was moved. */
   apply(ctx: Context, events: Event[]): Promise<void>
-  /** Empties what it keeps, so that reading from the beginning rebuilds it. */
+  /** Clears the derived data, so that replaying all events rebuilds it. */
   reset(ctx: Context): Promise<void>
-  /** `reset` fills it again from the records as they stand; then no event need be read twice. */
+  /** `reset` also rebuilds the data from the current records, so no replay is needed. */
   refills?: true
 }
 
-/** Events looked at in one step at most, and those of them that are handed over. */
+/** Maximum events scanned per step, and maximum passed to `apply`. */
 const mostSeen = 4000
 const most = 2000
 const idleMilliseconds = 100
-/** After a step the next events gather for so long: under load a step a commit would cost more than the writes themselves. */
+/** Delay after a step, to collect events. Under load, one step per commit would cost more than the writes themselves. */
 const gatherMilliseconds = 250
-/** After a slow step they gather four times as long as it took, up to this: much of what a step costs is the same for ten events as for a hundred. */
+/** After a slow step the delay is four times its duration, up to this limit, because much of a step's cost is fixed. */
 const mostGatherMilliseconds = 750
 const failureMilliseconds = 2000
 
 type Row = Event & { transaction: string; position: number }
 
-/** SQL: events after the cursor, which is at the beginning until the first step. Sub-selects, so that the index finds the place. */
+/** SQL: events after the cursor, which is zero before the first step. Sub-selects allow an index seek. */
 const unread = (name: string) => sql<boolean>`
   (e.transaction, e.position) > (
     coalesce((select p.transaction from platform.projection p where p.name = ${name}), '0'),
     coalesce((select p.position from platform.projection p where p.name = ${name}), 0))`
 
-/** Patterns of the types whose beginning is listened to; a full type matches itself. */
+/** `like` patterns for the prefixes in `listens`; full type names are matched by equality. */
 const prefixesOf = ({ listens }: Projection) => listens.filter((type) => type.endsWith('.')).map((type) => `${type}%`)
 
 /**
- * Those of the projections that have something to read. Asked first, since only a question costs no transaction number and no lock; and for
- * all at once, since a question costs more than its answer. In order and not by `exists`: to the planner the first event after the cursor is
- * as likely anywhere, and it would look for it from the beginning of the table.
- * @param evenHeld also what an open transaction still holds back
+ * SQL: the projections that have unread events. It runs first because a read needs no transaction id or lock, and covers all projections to
+ * save round trips. It uses `order by`, because with `exists` the planner would scan the table from the start.
+ * @param evenHeld include events blocked by an open transaction
  */
 const withNews = (names: readonly string[], evenHeld = false) => sql<{ name: string }>`
   select n.name from unnest(${names}::text[]) as n (name) left join platform.projection p on p.name = n.name
@@ -82,8 +79,9 @@ const withNews = (names: readonly string[], evenHeld = false) => sql<{ name: str
     order by e.transaction, e.position limit 1)`
 
 /**
- * Moves those of the projections past the next events that listen to none of them. Most listen to none of what keeps a house busy, and a step of
- * its own for each cost more than the writes themselves. What is being stepped or held is left alone. @returns their names
+ * SQL: advances the cursors of projections that listen to none of the next events. Most ignore the frequent event types, and a step for
+ * each would cost more than the writes themselves. Locked cursors are skipped.
+ * @returns the names of the advanced projections
  */
 function passOver(projections: readonly Projection[]) {
   const listened = projections.flatMap(({ name, listens }) => listens.map((type) => ({ name, type })))
@@ -110,11 +108,11 @@ const among = <T extends { name: string }>(all: readonly T[], rows: readonly { n
 
 /** What a step did. */
 interface Step {
-  /** Events looked at: 0 when there is nothing new or another worker is at it. */
+  /** Events scanned; 0 when there are none or another worker holds the lock. */
   seen: number
-  /** Those of them that were handed over. */
+  /** Events passed to `apply`. */
   wanted: number
-  /** As many as one step takes; there may be more. */
+  /** The batch was full, so more events may be waiting. */
   more: boolean
 }
 
@@ -130,7 +128,7 @@ export async function step(pool: Pool, projection: Projection, pause?: Pause): P
         select transaction::text, position from platform.projection where name = ${projection.name} for update skip locked`),
     ])
     if (cursor === undefined) return nothing
-    // Looked at in the index alone; read is only what it listens to.
+    // Scan only the index here; rows are loaded below, for matching types only.
     const seen = await ctx.find(sql<{ transaction: string; position: number; count: number }>`
       select transaction::text, position, n::int as count from (
         select transaction, position, row_number() over (order by transaction, position) as n from platform.event
@@ -146,10 +144,10 @@ export async function step(pool: Pool, projection: Projection, pause?: Pause): P
         and (e.transaction, e.position) <= (${seen.transaction}::xid8, ${seen.position}::bigint)
         and (type = any(${projection.listens}::text[]) or type like any(${prefixesOf(projection)}::text[]))
       order by e.transaction, e.position limit ${most}`)
-    // What follows from the act of somebody who has signed in gives way to nobody.
+    // Events caused by a signed-in user are never low priority.
     if (wanted.some(({ accountId }) => accountId !== null)) ctx.hurry()
     const last = wanted[most - 1] ?? seen
-    // First the cursor, so that within `apply` unread is what comes after these events.
+    // Move the cursor first, so that inside `apply` these events no longer count as unread.
     await ctx.query(sql`
       update platform.projection set transaction = ${last.transaction}::xid8, position = ${last.position}, moved_at = platform.now(), failure = null
       where name = ${projection.name}`)
@@ -160,8 +158,8 @@ export async function step(pool: Pool, projection: Projection, pause?: Pause): P
 }
 
 /**
- * Applies everything that has been committed, waiting for what other transactions hold back. For tests, seeds and rebuilds.
- * @throws Error when nothing moves for a minute
+ * Applies all committed events, waiting for transactions that block them. For tests, seeds and rebuilds.
+ * @throws Error after a minute without progress
  */
 export async function catchUp(pool: Pool, projections: readonly Projection[]): Promise<void> {
   let until = Date.now() + 60_000
@@ -171,7 +169,7 @@ export async function catchUp(pool: Pool, projections: readonly Projection[]): P
   for (;;) {
     const behind = among(projections, await transact(pool, (ctx) => ctx.query(withNews(names, true)), { reads: true }))
     if (behind.length === 0) return
-    // What stood committed at the call is read together, not in such parts as strangers' transactions let through.
+    // Wait until all events committed before the call are readable, so that unrelated transactions do not split the batch.
     const { held } = await ask(sql<{ held: boolean }>`select ${last}::xid8 >= pg_snapshot_xmin(pg_current_snapshot()) as held`)
     const passed = held ? [] : among(behind, await transact(pool, (ctx) => ctx.query(passOver(behind))))
     let moved = passed.length > 0
@@ -182,7 +180,7 @@ export async function catchUp(pool: Pool, projections: readonly Projection[]): P
   }
 }
 
-/** Empties a projection and reads all events again, or fills it from the records and goes on from where it was. */
+/** Resets a projection and replays all events. With `refills`, rebuilds it from the records and keeps its cursor. */
 export async function rebuild(pool: Pool, projection: Projection): Promise<void> {
   await transact(pool, async (ctx) => {
     await ctx.query(sql`insert into platform.projection (name) values (${projection.name}) on conflict do nothing`)
@@ -194,7 +192,7 @@ export async function rebuild(pool: Pool, projection: Projection): Promise<void>
   await catchUp(pool, [projection])
 }
 
-/** Counts everything up to the end of this transaction as read: what it writes is already in what the projections keep (seeds). */
+/** Marks all events up to the end of this transaction as read. For seeds, which fill the projections themselves. */
 export async function countAsRead(ctx: Context, projections: readonly Projection[]): Promise<void> {
   await ctx.query(sql`
     insert into platform.projection (name, transaction, position)
@@ -207,13 +205,13 @@ interface Standing {
   /** Seconds since the oldest event it has not read; 0 when it has read all. */
   lag: number
   /**
-   * While this is the same, so is whatever follows from what the projection keeps and from records whose changes it listens to. Null while events are
-   * unread: then the records may be ahead.
+   * Cache validator for data computed from the projection, or from records whose events it listens to. Null while events are unread,
+   * because the records may then be newer.
    */
   mark: string | null
 }
 
-/** Asked before what is to be remembered with the mark is read: what changes in between then belongs to the next one. */
+/** Call it before reading the data to cache under `mark`, so that a change in between invalidates the entry. */
 export async function projectionStatus(ctx: Context, name: string): Promise<Standing> {
   const { seconds, mark } = await ctx.get(sql<{ seconds: number | null; mark: string | null }>`
     select (select extract(epoch from platform.moment() - e.at)::float8 from platform.event e
@@ -222,21 +220,21 @@ export async function projectionStatus(ctx: Context, name: string): Promise<Stan
   return { lag: Math.max(0, seconds ?? 0), mark: seconds === null ? mark : null }
 }
 
-/** Seconds that a projection is behind, asked in a transaction of its own. */
+/** A projection's lag in seconds, read in its own transaction. */
 export const lag = async (pool: Pool, name: string): Promise<number> =>
   (await transact(pool, (ctx) => projectionStatus(ctx, name), { reads: true })).lag
 
 /**
- * Waits for a running step to end and keeps the projection still until this transaction ends, so that what it keeps can be repaired. Its mark moves:
- * what was remembered before is not right any more.
+ * Waits for a running step and locks the projection until this transaction ends, so that its data can be repaired. Changes its `mark` to
+ * invalidate caches.
  */
 export async function lockProjection(ctx: Context, name: string): Promise<void> {
   await ctx.query(sql`update platform.projection set moved_at = platform.now() where name = ${name}`)
 }
 
 /**
- * SQL: events of one type that the projection has not read yet, those of open transactions that are visible to it too. Records less what is
- * unread are the records as the projection has read them.
+ * SQL: the projection's unread events of one type, including visible ones that an open transaction blocks. The current records minus these
+ * events are the state that the projection has seen.
  */
 export const unreadOf = (name: string, type: string): RawBuilder<unknown> => sql`
   select e.* from (select * from platform.event e where ${unread(name)} order by e.transaction, e.position limit 9007199254740991) e
@@ -249,7 +247,7 @@ export function unreadEvents(ctx: Context, name: string, limit: number): Promise
     where ${unread(name)} order by e.transaction, e.position limit ${limit}`)
 }
 
-/** Keeps all projections moving until stopped: at once after a commit in this process, otherwise every 100 ms. */
+/** Runs all projections until stopped: at once after a commit in this process, otherwise every 100 ms. */
 export function runProjections(
   pool: Pool,
   projections: readonly Projection[],
@@ -264,7 +262,7 @@ export function runProjections(
   const clock = setInterval(() => {
     for (const { name } of projections) void measure(name).catch(() => {})
   }, 5000)
-  /** @returns whether any had news */
+  /** @returns whether any had unread events */
   const wake = async (idle: readonly Keeper[]) => {
     const news = among(idle, await transact(pool, (ctx) => ctx.query(withNews(idle.map(({ name }) => name))), { reads: true }))
     if (news.length === 0) return false
@@ -275,10 +273,10 @@ export function runProjections(
   let stopped = false
   const look = async () => {
     while (!stopped) {
-      // Begun first, so that a commit during the question is asked about as well.
+      // Started before the query, so that a commit during the query triggers another poll.
       const rested = rest.begin(idleMilliseconds)
       const idle = keepers.filter((keeper) => keeper.idle)
-      // When the database does not answer, each finds out for itself and says so.
+      // If the query fails, wake every runner so that each reports the error itself.
       const hadNews = idle.length > 0 && (await wake(idle).catch(() => idle.forEach((keeper) => keeper.wake())))
       if (hadNews === true) await sleep(gatherMilliseconds)
       await rested
@@ -296,11 +294,11 @@ export function runProjections(
   }
 }
 
-/** A pause that can be ended. */
+/** An interruptible sleep. */
 class Rest {
   end = () => {}
 
-  /** @param milliseconds at most; without them until it is ended */
+  /** @param milliseconds the timeout; without it, sleeps until `end` is called */
   begin(milliseconds?: number): Promise<void> {
     return new Promise((resolve) => {
       const timer = milliseconds === undefined ? undefined : setTimeout(resolve, milliseconds)
@@ -312,7 +310,7 @@ class Rest {
   }
 }
 
-/** Keeps one projection moving, beside the others, so that a slow or a broken one holds up only itself. */
+/** Runs one projection independently, so that a slow or failing one does not delay the others. */
 class Keeper {
   /** It has read everything it listens to, and waits to be woken. */
   idle = false
@@ -365,14 +363,14 @@ class Keeper {
     }
   }
 
-  /** Writes down what holds it up, for the operator; without the values that PostgreSQL quotes. */
+  /** Stores the error for the operator, without the values that PostgreSQL quotes. */
   async #tell(error: unknown): Promise<void> {
     const failure = cut(summaryOf(error), 400)
     const write = sql`update platform.projection set failure = ${failure} where name = ${this.name}`
     try {
       await transact(this.#pool, (ctx) => ctx.query(write))
     } catch {
-      // The database is away; the log has said it already.
+      // The database is unavailable; the error is already logged.
     }
   }
 }

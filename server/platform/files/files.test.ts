@@ -1,4 +1,4 @@
-/** Files: what they are is read from their bytes, pictures lose what they know of place and device, and nothing is kept twice. */
+/** Files: type sniffing, removal of location and device metadata, and deduplication. */
 import { createHash, randomUUID } from 'node:crypto'
 import { readdir, stat, utimes } from 'node:fs/promises'
 import { join, relative } from 'node:path'
@@ -25,7 +25,7 @@ const read = async (fileId: string, by = person): Promise<Buffer> => (await by.a
 const picture = (width = 40, height = 20) => sharp({ create: { width, height, channels: 3, background: '#c33' } })
 const idOf = (answer: { body: unknown }) => (answer.body as { id: string }).id
 
-/** A photo that knows where, by whom and with what it was taken. */
+/** A photo with location, author and device metadata. */
 const photo = () =>
   picture()
     .jpeg()
@@ -36,7 +36,7 @@ const photo = () =>
     .toBuffer()
 
 describe('a picture', () => {
-  test('loses place, device and name', async () => {
+  test('loses its location, device and author metadata', async () => {
     const sent = await photo()
     expect(sent.toString('latin1')).toContain('SecretPhone')
     const answer = await put(sent)
@@ -47,7 +47,7 @@ describe('a picture', () => {
     for (const secret of ['SecretPhone', 'Zhang San', 'Exif']) expect(kept.toString('latin1')).not.toContain(secret)
   })
 
-  test('that lies on its side is stood upright', async () => {
+  test('with an EXIF orientation is rotated upright', async () => {
     const sent = await picture().jpeg().withMetadata({ orientation: 6 }).toBuffer()
     const { width, height, orientation } = await sharp(await read(idOf(await put(sent)))).metadata()
     expect({ width, height, orientation }).toEqual({ width: 20, height: 40, orientation: undefined })
@@ -56,14 +56,14 @@ describe('a picture', () => {
   test.each([
     ['png', 'image/png'],
     ['webp', 'image/webp'],
-  ] as const)('may be %s, whatever it is called', async (format, mediaType) => {
+  ] as const)('in %s format is accepted regardless of its file name', async (format, mediaType) => {
     expect(await put(await picture().toFormat(format).toBuffer(), '文件.exe')).toMatchObject({
       status: 200,
       body: { mediaType, name: '文件.exe' },
     })
   })
 
-  test('that is broken or cut short is refused with what to do', async () => {
+  test('that is damaged or truncated is rejected with advice', async () => {
     const whole = await picture(400, 400).jpeg().toBuffer()
     for (const bytes of [
       whole.subarray(0, whole.length / 2),
@@ -74,13 +74,13 @@ describe('a picture', () => {
     }
   })
 
-  test('that hides something behind its end loses it', async () => {
+  test('loses data appended after its end', async () => {
     const polyglot = Buffer.concat([await picture().png().toBuffer(), Buffer.from('PK\u0003\u0004<script>alert(1)</script>')])
     const kept = await read(idOf(await put(polyglot, 'a.png')))
     expect(kept.toString('latin1')).not.toContain('script')
   })
 
-  test('of more points than memory allows is refused before it is unpacked', async () => {
+  test('with too many pixels is rejected before decoding', async () => {
     const bomb = await sharp({ create: { width: 8000, height: 8000, channels: 3, background: '#000' } })
       .png()
       .toBuffer()
@@ -98,7 +98,7 @@ describe('a recording', () => {
     ['WebM', 'audio/webm', () => recorded('webm', place)],
     ['Ogg', 'audio/ogg', () => recorded('ogg', place)],
     ['WAV', 'audio/wav', () => Buffer.concat([tone(800), Buffer.from(`LIST\x1e\0\0\0INFOICMT\x12\0\0\0${place}`)])],
-  ])('as %s is kept without the place where it was made', async (_what, mediaType, make) => {
+  ])('in %s format is stored without its location', async (_what, mediaType, make) => {
     const sent = await make()
     expect(sent.includes(place)).toBe(true)
     const answer = await put(sent, '录音')
@@ -108,20 +108,23 @@ describe('a recording', () => {
     expect(kept.length).toBeGreaterThan(700)
   })
 
-  test('cut short is refused with what to do', async () => {
+  test('that is truncated is rejected with advice', async () => {
     const half = (await recorded('mov', place)).subarray(0, 60)
     expect(await put(half)).toMatchObject({ status: expect.any(Number), body: { detail: expect.stringMatching(/重新选择|MP4/) } })
     expect((await put(half)).status).toBeGreaterThan(399)
   })
 })
 
-test.each(['heic', 'heix', 'mif1', 'avif'])('a photo in a box (%s) is no video: the refusal says how to get a JPG', async (brand) => {
-  const sent = Buffer.concat([Buffer.from(`\0\0\0\x18ftyp${brand}`, 'latin1'), Buffer.alloc(2000)])
-  expect(await put(sent, '合影.heic')).toMatchObject({
-    status: 415,
-    body: { code: 'FILE_TYPE_REFUSED', detail: expect.stringContaining('文件传输助手') },
-  })
-})
+test.each(['heic', 'heix', 'mif1', 'avif'])(
+  'a HEIF photo (%s) is not treated as video, and the error says how to get a JPG',
+  async (brand) => {
+    const sent = Buffer.concat([Buffer.from(`\0\0\0\x18ftyp${brand}`, 'latin1'), Buffer.alloc(2000)])
+    expect(await put(sent, '合影.heic')).toMatchObject({
+      status: 415,
+      body: { code: 'FILE_TYPE_REFUSED', detail: expect.stringContaining('文件传输助手') },
+    })
+  },
+)
 
 describe('a file', () => {
   test.each([
@@ -132,21 +135,21 @@ describe('a file', () => {
     ['a GIF', 'GIF89a'],
     ['HTML called a picture', '<html>'],
     ['one byte', 'x'],
-  ])('that is %s is refused, whatever it is called', async (_what, content) => {
+  ])('that is %s is rejected regardless of its file name', async (_what, content) => {
     expect(await put(Buffer.from(content, 'latin1'), 'photo.jpg')).toMatchObject({ status: 415, body: { code: 'FILE_TYPE_REFUSED' } })
   })
 
-  test('that is empty, or sent as JSON, is refused', async () => {
+  test('that is empty, or sent as JSON, is rejected', async () => {
     expect(await put(Buffer.alloc(0))).toMatchObject({ status: 400, body: { code: 'INVALID' } })
     const answer = await person.ask(putFile, { params: { fileId: randomUUID() }, query: { name: 'a' }, body: { a: 1 } as never })
     expect(answer).toMatchObject({ status: 415, body: { code: 'BODY_TYPE' } })
   })
 
-  test('of more than 20 MB is refused', async () => {
+  test('of more than 20 MB is rejected', async () => {
     expect(await put(Buffer.alloc(20 * 1024 * 1024 + 1, 0xff))).toMatchObject({ status: 413, body: { code: 'TOO_LARGE' } })
   })
 
-  test('that is PDF is kept as it is', async () => {
+  test('in PDF format is stored unchanged', async () => {
     const pdf = Buffer.from('%PDF-1.7\n%âãÏÓ\n1 0 obj\n<<>>\nendobj\n%%EOF')
     const answer = await put(pdf, '决议.pdf')
     expect(answer).toMatchObject({
@@ -156,7 +159,7 @@ describe('a file', () => {
     expect((await read(idOf(answer))).equals(pdf)).toBe(true)
   })
 
-  test('sent twice, or twice at once, is the same file once', async () => {
+  test('uploaded several times concurrently is stored once', async () => {
     const bytes = await photo()
     const fileId = randomUUID()
     const answers = await Promise.all([put(bytes, 'a.jpg', fileId), put(bytes, 'a.jpg', fileId), put(bytes, 'a.jpg', fileId)])
@@ -166,7 +169,7 @@ describe('a file', () => {
     expect(files).toHaveLength(1)
   })
 
-  test('with an id of another file is refused; the same bytes under another id are kept once', async () => {
+  test('with another file’s id is rejected; identical bytes under a new id share one blob', async () => {
     const bytes = await picture(33, 44).png().toBuffer()
     const first = await put(bytes)
     expect(await put(await picture(1, 1).png().toBuffer(), 'b.png', idOf(first))).toMatchObject({ status: 409, body: { code: 'ID_TAKEN' } })
@@ -177,7 +180,7 @@ describe('a file', () => {
     expect(blobs).toHaveLength(1)
   })
 
-  test('belongs to who sent it: to others it does not exist', async () => {
+  test('is not found for any user but its owner', async () => {
     const answer = await put(await picture().png().toBuffer())
     const other = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
     const [theirs, nobodys] = [
@@ -189,14 +192,14 @@ describe('a file', () => {
     expect(await put(await picture().png().toBuffer(), 'a', idOf(answer), other)).toMatchObject({ status: 409, body: { code: 'ID_TAKEN' } })
   })
 
-  test('beyond the space of an account is refused', async () => {
+  test('that exceeds the account’s quota is rejected', async () => {
     const full = await testApp.signIn('MEMBER', '甲村党支部')
     const first = await put(await picture().png().toBuffer(), 'a', randomUUID(), full)
     await testApp.inside((ctx) => ctx.query(sql`update platform.file set bytes = ${2 * 1024 ** 3} where id = ${idOf(first)}`))
     expect(await put(await picture().png().toBuffer(), 'b', randomUUID(), full)).toMatchObject({ body: { code: 'QUOTA_FULL' } })
   })
 
-  test('is served so that no browser takes it for a page', async () => {
+  test('is served with headers that stop browsers from rendering it as a page', async () => {
     const answer = await put(await picture().png().toBuffer())
     const { headers } = await testApp.app.http.inject({ url: `/api/files/${idOf(answer)}/content`, headers: person.headers })
     expect(headers).toMatchObject({ 'content-type': 'image/png', 'x-content-type-options': 'nosniff', 'cache-control': 'no-store' })
@@ -204,7 +207,7 @@ describe('a file', () => {
   })
 })
 
-test('what strangers send lies apart, counts against all of them together, and takes no space from anybody else', async () => {
+test('anonymous uploads have their own folder and a shared quota that does not affect accounts', async () => {
   const { files } = testApp.app.services
   const keep = async (fileId: string, side: number) => {
     const prepared = await files.prepare(await picture(side, side).png().toBuffer(), anonymousOwner)
@@ -220,14 +223,14 @@ test('what strangers send lies apart, counts against all of them together, and t
   expect(await put(await picture(7, 7).png().toBuffer())).toMatchObject({ status: 200 })
 })
 
-test('what was sent and then refused is gone from the disk after a day; what is kept stays', async () => {
+test('the sweep deletes unreferenced files after a day and keeps referenced ones', async () => {
   const { files } = testApp.app.services
   const bytes = await picture(51, 52).png().toBuffer()
   const kept = await put(bytes)
   const { path } = await testApp.inside((ctx) => files.openHeld(ctx, idOf(kept)))
   const refused = await picture(53, 54).png().toBuffer()
   expect(await put(refused, 'b.png', idOf(kept))).toMatchObject({ status: 409 })
-  // On disk already, though no record names it: sent by somebody whose request broke off.
+  // On disk but unreferenced, as after an aborted request.
   const { sha256 } = await files.prepare(refused)
   const beside = join(testApp.dataDir, 'files', sha256.slice(0, 2), sha256)
   const sweep = () => files.sweep((work) => testApp.inside(work))
@@ -238,7 +241,7 @@ test('what was sent and then refused is gone from the disk after a day; what is 
   expect((await stat(beside)).size).toBeGreaterThan(0)
   const yesterday = new Date(Date.now() - 25 * 3_600_000)
   for (const old of [path, beside]) await utimes(old, yesterday, yesterday)
-  // The same bytes come again: the file is from today.
+  // Uploading the same bytes again resets the file's age.
   await files.prepare(refused)
   expect(await sweep()).toBe(0)
   await utimes(beside, yesterday, yesterday)

@@ -1,4 +1,7 @@
-/** Files: content-addressed on disk, type sniffed from the bytes; pictures, sound and video are written anew without place, device and person. */
+/**
+ * Content-addressed file storage. Types are sniffed from the bytes; images, audio and video lose their location, device and author
+ * metadata.
+ */
 import { createHash, randomUUID } from 'node:crypto'
 import { createWriteStream } from 'node:fs'
 import { mkdir, open, readdir, rename, rm, stat, utimes } from 'node:fs/promises'
@@ -15,24 +18,24 @@ import type { FileOnDisk } from '../operations/ranges.ts'
 import type { Rewritten } from './mediaMetadata.ts'
 import { WorkerThread } from '../load/workerThread.ts'
 
-// Only what is accepted can be decoded at all, whatever a file pretends to be.
+// Enable only the decoders of accepted formats, whatever type a file claims.
 sharp.block({ operation: ['VipsForeignLoad'] })
 sharp.unblock({ operation: ['VipsForeignLoadJpeg', 'VipsForeignLoadPng', 'VipsForeignLoadWebp'] })
 
-/** Whose is what comes from people who have not signed in: a folder and a space of their own, so that they never fill those of others. */
+/** Owner of anonymous uploads. They have their own folder and quota, so they cannot use up other users' space. */
 export const anonymousOwner = 'ffffffff-ffff-4fff-bfff-ffffffffffff'
-/** Whose it is once a record holds it: it stays in their folder, and no longer takes their space. */
+/** Owner of an anonymous upload once a record claims it. The file stays in the same folder but leaves the anonymous quota. */
 export const ofRecords = 'ffffffff-ffff-4fff-bfff-fffffffffffe'
-/** Bytes one account may keep, and all strangers together. */
+/** Quota in bytes for one account, or for all anonymous uploads together. */
 const quotaOf = (accountId: string): number => (accountId === anonymousOwner ? 20 : 2) * 1024 ** 3
 const mostPixels = 50_000_000
-/** Of strangers, who all stand in one line: only a JPEG is made smaller while it is read. */
+/** Limit for anonymous non-JPEG images. Anonymous uploads share one queue, and only JPEG can be downscaled while decoding. */
 const mostOtherPixels = 4_000_000
-/** Longest edge of a picture that is kept, in points: a page of text can be read, and a large one is done in a second. */
+/** Longest edge of a stored image, in pixels. A page of text stays readable, and a large image takes about a second. */
 const longestEdge = 3200
-/** Nobody else on the machine reads what people have sent. */
+/** Other users of the operating system must not read uploads. */
 const forOwner = { recursive: true, mode: 0o700 } as const
-/** Owner of what nobody sent. */
+/** Owner of files that the app generates. */
 const theHouse = '00000000-0000-0000-0000-000000000000'
 
 export interface StoredFile {
@@ -43,16 +46,16 @@ export interface StoredFile {
   sha256: string
 }
 
-/** A file the house is about to make. */
+/** A file that the app is about to generate. */
 export type MadeFile = Pick<StoredFile, 'id' | 'name' | 'mediaType'>
 
-/** Sound and video are written anew beside everything else. */
+/** Audio and video are rewritten in a worker thread. */
 const rewriting = new WorkerThread<Uint8Array, Rewritten>(new URL('./mediaMetadata.ts', import.meta.url), 'a recording', 15_000)
 
-/** Photos in a box like that of a video: HEIC of iPhones and some others, AVIF. */
+/** Photo formats that use an MP4-like container: HEIC (iPhones and some others) and AVIF. */
 const photosInBoxes = new Set(['heic', 'heix', 'heim', 'heis', 'hevc', 'hevx', 'mif1', 'msf1', 'avif', 'avis'])
 
-/** What the first bytes say the file is; the name and the sender's word do not count. Whatever is none of these may be a recording. */
+/** Detects the type from the first bytes, ignoring the name and declared type. An unrecognised file may be audio or video. */
 function sniff(bytes: Buffer): string | undefined {
   const head = bytes.toString('latin1', 0, 12)
   if (head.startsWith('\xff\xd8\xff')) return 'image/jpeg'
@@ -72,7 +75,7 @@ const refusePhoto = () =>
     },
   })
 
-/** A PDF is kept as it came, with its author; in a video nothing can be covered. */
+/** Anonymous users cannot upload PDF, which keeps its author metadata, or video, which cannot be redacted. */
 const refuseOfStrangers = () =>
   new DomainError('FILE_TYPE_REFUSED', {
     status: 415,
@@ -88,7 +91,7 @@ const refuseType = () =>
     },
   })
 
-/** Sound or video without what it knows of place, device and person. @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE */
+/** Strips location, device and author metadata from audio or video. @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE */
 async function rewrite(sent: Buffer): Promise<{ mediaType: string; content: Buffer }> {
   const rewritten = await rewriting.ask(sent)
   if (rewritten === 'FORMAT') throw refuseType()
@@ -102,7 +105,7 @@ async function rewrite(sent: Buffer): Promise<{ mediaType: string; content: Buff
   })
 }
 
-/** Re-encodes a picture: upright, not larger than needed, without EXIF, place or thumbnail. @throws DomainError FILE_NOT_READABLE */
+/** Re-encodes a picture: upright, not larger than needed, without EXIF, location or thumbnail. @throws DomainError FILE_NOT_READABLE */
 async function reencode(bytes: Buffer, mediaType: string, edge = longestEdge, pixels = mostPixels): Promise<Buffer> {
   try {
     const image = sharp(bytes, { limitInputPixels: pixels, failOn: 'error' })
@@ -128,7 +131,7 @@ async function reencode(bytes: Buffer, mediaType: string, edge = longestEdge, pi
   }
 }
 
-/** What a file is, and what of it is kept. @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE */
+/** Returns a file's media type and the sanitised content to store. @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE */
 async function keepable(sent: Buffer, isOfStranger: boolean): Promise<{ mediaType: string; content: Buffer }> {
   const mediaType = sniff(sent)
   if (mediaType === undefined) return rewrite(sent)
@@ -146,7 +149,7 @@ const dayMilliseconds = 86_400_000
 
 const namesIn = (folder: string): Promise<string[]> => readdir(folder).catch(() => [])
 
-/** Which of these names are files that a record may name? */
+/** Which of these file names have a row in `platform.blob`? */
 async function keptOf(ctx: Context, names: readonly string[]): Promise<Set<string>> {
   const hashes = names.filter((name) => /^[0-9a-f]{64}$/.test(name)).map((name) => Buffer.from(name, 'hex'))
   const rows = await ctx.query(sql<{ name: string }>`
@@ -154,7 +157,7 @@ async function keptOf(ctx: Context, names: readonly string[]): Promise<Set<strin
   return new Set(rows.map(({ name }) => name))
 }
 
-/** Taken aside before it is judged: whoever sends the same bytes at this moment writes them anew. */
+/** Deletes a file older than a day. It is renamed before the age check, so a concurrent upload of the same bytes writes a new copy. */
 async function removeOld(path: string): Promise<boolean> {
   const aside = `${path}.swept`
   if (!(await rename(path, aside).then(yes, no))) return false
@@ -164,7 +167,7 @@ async function removeOld(path: string): Promise<boolean> {
   return isOld
 }
 
-/** A file as it was sent, judged and on disk; no record names it yet. */
+/** An upload that is validated and on disk, but not yet in the database. */
 export interface Prepared {
   mediaType: string
   bytes: number
@@ -184,8 +187,8 @@ export class Files {
   }
 
   /**
-   * Judges what was sent and puts it on disk, outside any transaction.
-   * @param accountId whose it will be; only `anonymousOwner` makes a difference
+   * Validates an upload and writes it to disk, outside any transaction.
+   * @param accountId the future owner; only `anonymousOwner` makes a difference
    * @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE
    */
   async prepare(sent: Buffer, accountId = theHouse): Promise<Prepared> {
@@ -198,8 +201,9 @@ export class Files {
   }
 
   /**
-   * Is there room for so much more, and is the id free or this very file's? Asked before the slow work, and again after it.
-   * @returns the file when it is there already @throws DomainError QUOTA_FULL, ID_TAKEN
+   * Checks the quota, and that the id is free or belongs to this same file. Called before and after the slow processing.
+   * @returns the file if it already exists
+   * @throws DomainError QUOTA_FULL, ID_TAKEN
    */
   async find(
     ctx: Context,
@@ -224,8 +228,8 @@ export class Files {
   }
 
   /**
-   * Keeps a prepared file. The same id with the same bytes again is the same file.
-   * @param accountId whose it is: the caller's, or for the demo somebody's
+   * Records a prepared file; idempotent for the same id and bytes.
+   * @param accountId the owner; default: the caller (the demo passes others)
    * @throws DomainError QUOTA_FULL, ID_TAKEN
    */
   async put(ctx: Context, id: string, name: string, prepared: Prepared, accountId = ctx.account.id): Promise<StoredFile> {
@@ -240,9 +244,7 @@ export class Files {
     return { id, name, mediaType, bytes, sha256 }
   }
 
-  /**
-   * Puts a file on disk that the house itself makes, of whatever type. Written as it comes, never whole in memory, outside any transaction.
-   */
+  /** Streams a generated file of any type to disk, without holding it in memory. Call it outside any transaction. */
   async make(made: MadeFile, content: Readable): Promise<StoredFile> {
     assertNoTransaction('a file')
     await mkdir(this.#folder, forOwner)
@@ -261,7 +263,7 @@ export class Files {
     return { ...made, bytes: size, sha256 }
   }
 
-  /** Keeps a file that the house has made; it counts against nobody's space. The same id again takes the place of the one before. */
+  /** Records a generated file, replacing any with the same id. It counts against no user's quota. */
   async keepMade(ctx: Context, { id, name, mediaType, bytes, sha256 }: StoredFile): Promise<void> {
     await ctx.query(sql`
       insert into platform.blob (sha256, bytes, media_type) values (decode(${sha256}, 'hex'), ${bytes}, ${mediaType}) on conflict do nothing`)
@@ -271,12 +273,12 @@ export class Files {
       on conflict (id) do update set sha256 = excluded.sha256, source_sha256 = excluded.source_sha256, name = excluded.name, bytes = excluded.bytes`)
   }
 
-  /** A file its owner asks for. @throws DomainError NOT_FOUND */
+  /** Gets one of the caller's own files. @throws DomainError NOT_FOUND */
   open(ctx: Context, id: string): Promise<FileOnDisk> {
     return this.#find(ctx, sql`id = ${id} and account_id = ${ctx.account.id}`)
   }
 
-  /** A file some record holds, whoever sent it; that the caller may read the record is checked before. @throws DomainError NOT_FOUND */
+  /** Gets a record's attachment, regardless of its owner. Check access to the record first. @throws DomainError NOT_FOUND */
   openHeld(ctx: Context, id: string): Promise<FileOnDisk> {
     return this.#find(ctx, sql`id = ${id}`)
   }
@@ -288,8 +290,8 @@ export class Files {
   }
 
   /**
-   * Deletes what has lain here for a day and no record names: sent and then refused, or left by a process that died.
-   * @returns how many files
+   * Deletes unreferenced files older than a day, left by rejected uploads or crashed processes.
+   * @returns their count
    */
   async sweep(within: RunInTransaction): Promise<number> {
     let gone = 0
@@ -305,7 +307,7 @@ export class Files {
     return gone
   }
 
-  /** Writes beside, flushes to disk, then renames: a file is there whole or not at all. One that is there is from today: it is not swept away. */
+  /** Writes atomically: temporary file, fsync, rename. An existing file is only touched, so that `sweep` keeps it. */
   async #store(path: string, content: Buffer): Promise<void> {
     const now = new Date()
     if (await utimes(path, now, now).then(yes, no)) return
@@ -319,7 +321,7 @@ export class Files {
       await handle.close()
     }
     await rename(beside, path)
-    // The name itself is safe only when its folder is, where the system can do that.
+    // The rename is durable only after the folder is synced, which not every system supports.
     const folder = await open(dirname(path), 'r')
     await folder.sync().catch(() => {})
     await folder.close()
@@ -327,8 +329,8 @@ export class Files {
 }
 
 /**
- * What somebody puts into a record is their own, or stands in it already.
- * @throws DomainError INVALID naming the first file that is not, in `body.fileIds`
+ * Checks that each file belongs to the caller or is already attached to the record.
+ * @throws DomainError INVALID naming the first other file, in `body.fileIds`
  */
 export async function assertOwnsFiles(ctx: Context, fileIds: readonly string[], held: readonly string[]): Promise<void> {
   const added = fileIds.filter((id) => !held.includes(id))
@@ -345,11 +347,11 @@ export async function assertOwnsFiles(ctx: Context, fileIds: readonly string[], 
   )
 }
 
-/** A clerk scans all day: what a record of the office has taken leaves their own space. */
+/** Excludes files attached to an official record from the uploader's quota, because a clerk scans documents all day. */
 export const leaveToOffice = (ctx: Context, ids: readonly string[]): Promise<unknown> =>
   ctx.query(sql`update platform.file set of_office = true where id = any(${ids}::uuid[]) and account_id = ${ctx.account.id}`)
 
-/** A record takes files that strangers sent; no other record can take them after it. @returns those that were there */
+/** Claims anonymous uploads for a record, so that no other record can. @returns the files that were claimed */
 export const claimAnonymousFiles = async (ctx: Context, ids: readonly string[]): Promise<MadeFile[]> =>
   ids.length === 0
     ? []
@@ -357,7 +359,7 @@ export const claimAnonymousFiles = async (ctx: Context, ids: readonly string[]):
     update platform.file set account_id = ${ofRecords}, source_sha256 = sha256 where id = any(${ids}::uuid[]) and account_id = ${anonymousOwner}
     returning id, name, media_type`)
 
-/** Deletes files; their bytes follow in the night, once nobody else has the same. @param which SQL: a condition on `platform.file` */
+/** Deletes file rows; the nightly sweep removes content that no other file shares. @param which SQL condition on `platform.file` */
 export async function deleteFiles(ctx: Context, which: RawBuilder<unknown>): Promise<void> {
   const gone = await ctx.query(sql<{ sha256: Buffer }>`delete from platform.file where ${which} returning sha256`)
   await ctx.query(sql`

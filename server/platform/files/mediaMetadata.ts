@@ -1,6 +1,6 @@
 /**
- * Sound and moving pictures, written anew in a thread of its own: only what is heard and seen goes over, never where, when, by whom and with what it
- * was recorded. Nothing is encoded again; twenty megabytes take about a second.
+ * Worker thread that copies the tracks of audio and video files and drops location, time, author and device metadata. Nothing is
+ * re-encoded; twenty megabytes take about a second.
  */
 import { parentPort } from 'node:worker_threads'
 import {
@@ -26,15 +26,15 @@ import {
   WebMOutputFormat,
 } from 'mediabunny'
 
-/** `FORMAT`: of a kind that is not kept, or in a way that browsers do not play. `BROKEN`: cut short or damaged. */
+/** `FORMAT`: an unsupported container, or a codec that browsers do not play. `BROKEN`: truncated or damaged. */
 export type Rewritten = { mediaType: string; content: Uint8Array } | 'FORMAT' | 'BROKEN'
 
-// What is wrong with a file is told to whoever sent it.
+// File errors are reported to the uploader instead of the log.
 Logging.level = LogLevel.Silent
 
 const formats = [MP4, QTFF, WEBM, MATROSKA, MP3, WAVE, OGG]
 
-/** What it is kept as; recordings of iPhones (MOV) and old telephones (3GP) become MP4. */
+/** Chooses the output format; recordings of iPhones (MOV) and old telephones (3GP) become MP4. */
 async function outputOf(input: Input) {
   const format = await input.getFormat()
   if (format === MP3) return { type: 'mpeg', output: new Mp3OutputFormat() }
@@ -49,7 +49,7 @@ async function rewrite(sent: Uint8Array): Promise<Rewritten> {
   try {
     const { type, output: format } = await outputOf(input)
     const target = new BufferTarget()
-    // A small file can name the same sound a thousand times.
+    // Limit the output: a small file can reference the same samples a thousand times.
     const most = 2 * sent.length + 1_000_000
     target.onwrite = (_start, end) => {
       if (end > most) throw new Error('more comes out than was sent')
@@ -57,7 +57,7 @@ async function rewrite(sent: Uint8Array): Promise<Rewritten> {
     const output = new Output({ format, target })
     const work = await Conversion.init({ input, output, tags: {}, copy: { mode: 'forced', shiftTolerance: Infinity } })
     if (!work.isValid || work.discardedTracks.length > 0) return 'FORMAT'
-    // The name of a track is carried over otherwise.
+    // Track names would otherwise be copied.
     for (const { metadata } of output.tracks) delete metadata.name
     await work.execute()
     const isSeen = work.utilizedTracks.some((track) => track.isVideoTrack())

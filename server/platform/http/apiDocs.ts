@@ -1,11 +1,11 @@
-/** The readable face of the OpenAPI document: one page, no script, nothing fetched from elsewhere. The document is handed in. */
+/** Renders a given OpenAPI document as one HTML page, with no scripts or external resources. */
 import type { FastifyInstance } from 'fastify'
 
 /** As much of an OpenAPI 3.1 document as the page reads. */
 interface ApiDocument {
   info: { title: string; version: string; description: string }
   tags: { name: string; description: string }[]
-  /** `servers` where the path stands at the root. */
+  /** `servers` is set for paths at the root rather than under `/api`. */
   paths: Record<string, { servers?: unknown } & Record<string, ApiCall>>
   components: { schemas: Record<string, Schema>; parameters: Record<string, Parameter> }
 }
@@ -66,7 +66,7 @@ const escapes: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;'
 const safe = (text: unknown) => String(text).replaceAll(/[&<>"']/g, (c) => escapes[c] ?? c)
 const code = (text: unknown) => `<code>${safe(text)}</code>`
 
-/** What a value may be, in one line, with links to named schemas. */
+/** Renders a type in one line, with links to named schemas. */
 function typeOf(schema: Schema): string {
   if (schema.$ref !== undefined) {
     const name = schema.$ref.split('/').at(-1) ?? ''
@@ -158,7 +158,7 @@ function page(api: ApiDocument): string {
 
 /** Adds `/api/openapi.json` and, for people, `/api/docs` with its stylesheet. @param document an OpenAPI 3.1 document with x-access and x-errors */
 export function addDocs(app: FastifyInstance, document: unknown): void {
-  // As bytes: to encode half a megabyte at each request keeps everybody else waiting.
+  // Encoded once: encoding half a megabyte per request would block the event loop.
   const json = Buffer.from(JSON.stringify(document))
   const html = Buffer.from(page(document as ApiDocument))
   app.get('/api/openapi.json', (_request, reply) => reply.type('application/json; charset=utf-8').send(json))

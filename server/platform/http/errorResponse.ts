@@ -1,4 +1,4 @@
-/** Errors as answers: every failure becomes a problem+json with a sentence a person can act on. */
+/** Error responses: every failure becomes problem+json with a message that the user can act on. */
 import type { OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import type { FastifyReply, FastifyRequest } from 'fastify'
@@ -7,7 +7,7 @@ import { isDatabaseAway, isOverload, wasStopped } from '../db/database.ts'
 import { DomainError, preferredLanguage, problem } from '../runtime/errors.ts'
 import type { Refusal } from '../operations/handle.ts'
 
-/** Answers of the interface are for programs: nothing runs, nothing frames them, nothing keeps them. */
+/** Security headers for API responses: no scripts, framing or caching. */
 export const protectiveHeaders = {
   'content-security-policy': "default-src 'none'; frame-ancestors 'none'",
   'x-content-type-options': 'nosniff',
@@ -24,24 +24,24 @@ export const pathOf = (request: FastifyRequest): string => request.url.split('?'
 
 const codeOf = (error: unknown): unknown => (error as { code?: unknown } | null)?.code
 
-/** What the server found wrong before an operation was reached, by its own codes. */
+/** Maps Fastify, PostgreSQL and system error codes to API error codes. */
 const byCode: Record<string, string> = {
   FST_ERR_CTP_BODY_TOO_LARGE: 'TOO_LARGE',
   FST_ERR_CTP_INVALID_MEDIA_TYPE: 'BODY_TYPE',
   FST_ERR_BAD_URL: 'BAD_ADDRESS',
-  // Tried again already: the key belongs to another record.
+  // A unique violation that remains after retries: the key belongs to another record.
   '23505': 'ID_TAKEN',
   ENOSPC: 'STORAGE_FULL',
   EDQUOT: 'STORAGE_FULL',
 }
 
-/** Trying again helps where others are many; a question that is too large must be made smaller. */
+/** Message for a statement timeout: a retry helps under high load, but too large a query must be narrowed. */
 const stopped = {
   zh: '没有在规定时间内办完，什么都没有改。如果查的范围很大，请缩小范围（更小的地方、较短的时间或更具体的词）；否则请稍候再试。',
   en: 'It was not done in the time given, and nothing was changed. Where much was asked for, ask for less (a smaller place, a shorter time, a longer word); otherwise try again shortly.',
 }
 
-/** Any failure as a code with its sentence; what nobody thought of is UNEXPECTED and keeps its cause for the log. */
+/** Converts any error to a DomainError. An unknown one becomes UNEXPECTED and keeps its cause for the log. */
 export function toDomainError(error: unknown): DomainError {
   if (error instanceof DomainError) return error
   const code = byCode[String(codeOf(error))]
@@ -57,7 +57,7 @@ export function toDomainError(error: unknown): DomainError {
   return unexpected
 }
 
-/** Sends a problem. @param where the operation, or the address when none was found */
+/** Sends an error response. @param where the operation id, or the path if no operation matched */
 export function present(
   reply: FastifyReply,
   error: DomainError,
@@ -66,7 +66,7 @@ export function present(
   where: string,
   refusal?: Refusal,
 ): void {
-  // Being asked to come back is no fault, and a flood would fill the disk with it.
+  // BUSY is not a fault, and logging it during a flood would fill the disk.
   if (error.status >= 500 && (error.code !== 'BUSY' || error.cause !== undefined))
     log.error({ operation: where, code: error.code, error: error.cause }, 'request failed')
   if (error.retryAfter !== undefined) reply.header('retry-after', String(error.retryAfter))
@@ -78,7 +78,7 @@ export function present(
   reply.status(status).headers(protectiveHeaders).type(mediaType).send(text)
 }
 
-/** `present` for the few refusals that a flood gets hundreds of times a second: each is written once, and sent past the framework. */
+/** A fast `present` for errors sent hundreds of times a second in a flood: serialises each once and bypasses Fastify. */
 export function presentOften(where: string): (reply: FastifyReply, error: DomainError, language: 'zh' | 'en') => void {
   const written = { zh: new WeakMap<DomainError, Written>(), en: new WeakMap<DomainError, Written>() }
   const write = (error: DomainError, language: 'zh' | 'en'): Written => {
@@ -98,7 +98,7 @@ interface Written {
   body: Buffer
 }
 
-/** Answers what is not even a request: too long headers, broken lines. Nothing else can be said on such a connection. */
+/** Responds to HTTP parser errors, such as oversized headers or malformed lines, and closes the unusable connection. */
 export function presentToSocket(error: { code?: string }, socket: Socket & { _httpMessage?: ServerResponse }): void {
   if (!socket.writable || error.code === 'ECONNRESET') return void socket.destroy()
   const [status, reason, code] =

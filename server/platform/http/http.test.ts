@@ -1,4 +1,4 @@
-/** What comes over the wire, however broken, gets a problem that says what is wrong; what goes out is protected. */
+/** Every malformed request gets a problem+json response that explains the error, and responses have security headers. */
 import { randomUUID } from 'node:crypto'
 import { connect } from 'node:net'
 import type { AddressInfo } from 'node:net'
@@ -27,7 +27,7 @@ interface Sent {
   body?: string | Buffer
 }
 
-/** Sends a request to the choices of reminders, or wherever, as it is written here. */
+/** Sends a raw request, by default to the notification settings. */
 async function send({ method = 'PUT', headers = {}, body }: Sent, path = '/api/me/notification-choices') {
   const answer = await testApp.app.http.inject({
     method: method as 'PUT',
@@ -93,23 +93,23 @@ describe('a body', () => {
     })
     if (fields !== undefined) expect(answer.problem.fields.map((field) => field.path)).toEqual(fields)
     for (const field of answer.problem.fields) expect(field.message).not.toBe('')
-    // The prototype of everything is as it was.
+    // `Object.prototype` is not polluted.
     expect(({} as Record<string, unknown>)['admin']).toBeUndefined()
   })
 
-  test('of twenty megabytes is refused over a real connection, and the next request is served', async () => {
+  test('of twenty megabytes is rejected over a real connection, and the next request is served', async () => {
     const url = `http://127.0.0.1:${port}/api/me/notification-choices`
     const answer = await fetch(url, {
       method: 'PUT',
       headers: { ...person.headers, 'content-type': 'application/json' },
       body: 'x'.repeat(20 * 1024 * 1024),
     }).catch((error: Error) => error)
-    // The server may close before all is sent; what it answers then is not always read.
+    // The server may close the connection during the upload, so the client does not always get the response.
     if (!(answer instanceof Error)) expect(answer.status).toBe(413)
     expect((await fetch(`http://127.0.0.1:${port}/api/me`, { headers: person.headers })).status).toBe(200)
   })
 
-  test('is not taken where none is asked for, and an empty object is', async () => {
+  test('is rejected when the operation takes none, unless it is an empty object', async () => {
     expect(await send({ method: 'POST', body: '{"all":true}' }, '/api/sign-out')).toMatchObject({
       status: 400,
       problem: { code: 'INVALID', fields: [{ path: 'body' }] },
@@ -118,7 +118,7 @@ describe('a body', () => {
     expect(await other.call(signOut, { body: {} as never })).toEqual({ done: true })
   })
 
-  test('of twenty megabytes is not read at all from somebody unknown', async () => {
+  test('for a file upload is rejected when the caller is not signed in', async () => {
     const answer = await testApp.app.http.inject({
       method: 'PUT',
       url: `/api/files/${randomUUID()}?name=a.jpg`,
@@ -129,7 +129,7 @@ describe('a body', () => {
   })
 })
 
-describe('an address', () => {
+describe('a URL', () => {
   test.each([
     ['that does not exist', 'GET', '/api/nothing', 404, 'NOT_FOUND'],
     ['known by another method', 'DELETE', '/api/me', 404, 'NOT_FOUND'],
@@ -148,26 +148,26 @@ describe('an address', () => {
     })
   })
 
-  test('in a refusal is told without its query, which may hold what somebody typed', async () => {
+  test('appears in an error without its query, which may contain user input', async () => {
     expect((await send({ method: 'GET' }, '/api/nothing?q=张三')).problem.instance).toBe('/api/nothing')
   })
 })
 
 describe('a request', () => {
-  test('from another site is refused, from this one served', async () => {
+  test('is rejected from another origin and served from the same origin', async () => {
     const body = JSON.stringify(right)
     expect(await send({ body, headers: { origin: 'https://evil.example' } })).toMatchObject({
       status: 403,
       problem: { code: 'WRONG_ORIGIN' },
     })
     expect(await send({ body, headers: { origin: 'null' } })).toMatchObject({ status: 403 })
-    // The second stands for a port that is passed on to ours.
+    // The second host simulates a forwarded port.
     for (const host of ['localhost:3000', '127.0.0.1:8080'])
       expect(await send({ body, headers: { origin: `http://${host}`, host } }), host).toMatchObject({ status: 200 })
     expect(await send({ body, headers: { origin: 'http://localhost:9999', host: 'localhost:3000' } }), 'its neighbour').toMatchObject({
       status: 403,
     })
-    // Whoever leads a browser here under a name of their own is another site, though both headers agree.
+    // DNS rebinding: an attacker's host name is another origin, although both headers match.
     expect(await send({ body, headers: { origin: 'http://evil.example', host: 'evil.example' } })).toMatchObject({ status: 403 })
   })
 
@@ -175,7 +175,7 @@ describe('a request', () => {
     ['with headers beyond bounds', `GET /api/me HTTP/1.1\r\nhost: x\r\nx-long: ${'a'.repeat(40_000)}\r\n\r\n`, 431, 'HEADERS_TOO_LARGE'],
     ['that is not HTTP', 'HELLO\r\n\r\n', 400, 'BAD_REQUEST'],
     ['with two lengths', 'PUT /api/me HTTP/1.1\r\nhost: x\r\ncontent-length: 3\r\ncontent-length: 4\r\n\r\nabc', 400, 'BAD_REQUEST'],
-  ])('%s gets a problem on the bare connection', async (_name, sent, status, code) => {
+  ])('%s gets a problem response on the raw socket', async (_name, sent, status, code) => {
     const socket = connect(port, '127.0.0.1')
     socket.write(sent)
     const answer = await text(socket)
@@ -191,11 +191,11 @@ describe('a request', () => {
     ['x-post', randomUUID(), 200],
     ['x-purpose', '%E0%A4%A', 200],
     ['accept-language', 'x;q=,'.repeat(400), 200],
-  ])('with a strange %s: %.40s', async (header, value, status) => {
+  ])('with an invalid %s: %.40s', async (header, value, status) => {
     expect(await send({ method: 'GET', headers: { [header]: value } }, '/api/me')).toMatchObject({ status })
   })
 
-  test('in a post that is not held is refused where a post is needed', async () => {
+  test('in a post that the user does not hold is rejected when the operation needs a post', async () => {
     const path = `/api/organisations/${testApp.node('甲村党支部').id}`
     expect(await send({ method: 'GET', headers: { 'x-post': randomUUID() } }, path)).toMatchObject({
       status: 403,
@@ -205,8 +205,8 @@ describe('a request', () => {
   })
 })
 
-describe('an answer', () => {
-  test('is for programs only: not sniffed, not framed, not kept', async () => {
+describe('a response', () => {
+  test('forbids sniffing, framing and caching', async () => {
     for (const path of ['/api/me', '/api/nothing']) {
       expect((await send({ method: 'GET' }, path)).headers).toMatchObject({
         'x-content-type-options': 'nosniff',
@@ -217,7 +217,7 @@ describe('an answer', () => {
     }
   })
 
-  test('speaks the language that is wanted more, fields included', async () => {
+  test('uses the preferred language, also in field errors', async () => {
     const say = async (header: string) => {
       const { problem } = await send({ body: '{"muted":[],"digest":true,"x":1}', headers: { 'accept-language': header } })
       return [problem.title, problem.fields[0]?.message]
@@ -229,7 +229,7 @@ describe('an answer', () => {
     for (const header of ['', 'zh-CN,zh;q=0.9,en;q=0.8', 'fr', 'en;q=0.1, zh', '*']) expect(await say(header), header).toEqual(chinese)
   })
 
-  test('sets the cookie for this site and programs only', async () => {
+  test('sets the cookie as HttpOnly and SameSite=Strict', async () => {
     const phone = '19900009999'
     await testApp.stranger.call(requestCode, { body: { phone } })
     expect(await testApp.stranger.refusal(signIn, { body: { phone, code: '000000', deviceId: randomUUID() } })).toMatchObject({
@@ -244,7 +244,7 @@ describe('an answer', () => {
   })
 })
 
-test('who asks who they are is told, whatever post they name; what they change is theirs', async () => {
+test('a user can read their account and change their settings, but cannot revoke an unknown session', async () => {
   expect(await person.call(me)).toMatchObject({ accountId: person.accountId })
   expect(await person.call(putNotificationChoices, { body: right })).toEqual(right)
   expect(await person.refusal(revokeSession, { params: { sessionId: randomUUID() } })).toMatchObject({ status: 404 })

@@ -1,7 +1,7 @@
 /**
- * From the list of operations to routes. Nothing else registers a route, so each request goes the same way:
- * limit → identify → validate the address → authorize → validate the body → transact → do → present.
- * Who may not is told so before the body is judged: what an operation takes is nobody's business who may not call it.
+ * Builds routes from the list of operations, so that every operation goes through the same steps:
+ * limit → identify → validate the URL → authorize → validate the body → transact → handle → respond.
+ * Authorization comes before body validation, so unauthorized callers learn nothing about an operation's input.
  */
 import { Socket } from 'node:net'
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest, type onRequestHookHandler } from 'fastify'
@@ -33,36 +33,36 @@ import { rateLimit, Budget } from '../load/rateLimit.ts'
 import { FairQueue } from '../load/fairQueue.ts'
 import { validateUrl, validateResponse, validateBody } from '../operations/validate.ts'
 
-/** Of one question that anybody may ask: fewer than strangers have connections, and each network in its turn. */
+/** Default limit per public operation. It is below the size of the anonymous pool, and networks are served round-robin. */
 const strangersLimit: Limit = { atOnce: 3, mostWaiting: 500 }
 
-/** Connections that one person, or one network of strangers, may use at once. Their other requests wait. */
+/** Connections that one person, or one anonymous network, may use at once. Their other requests wait. */
 const mostOfOne = 3
-/** Connections that only groups and the recognition of callers use. */
+/** Connections reserved for group commits and session lookups. */
 const spare = 2
-/** A request that has waited so long for a connection is refused, so that the line empties while the database stands still. */
+/** A request that waited this long for a connection is rejected, so that the queue drains while the database is stalled. */
 const patienceMilliseconds = 30_000
 
 const defaultBodyLimit = 1024 * 1024
-/** Nobody without an account has more to say, unless the operation says so. */
+/** Default body limit of public operations. */
 const strangersBodyLimit = 64 * 1024
 /**
- * Requests in work at once, of those who have signed in and of strangers, and how many of them may be of one person or network; beyond, callers are
- * asked to come back rather than all becoming slow.
+ * In-flight request limits per class of caller: [total, per person or network]. Further requests get BUSY instead of slowing down all
+ * others.
  */
 const mostInWork = { staff: [3000, 1000], known: [300, 20], strangers: [1500, 150] } as const
 type Side = 'staff' | 'strangers'
-/** Bytes of large bodies in memory, from before they are read until they are answered: of all, and of one person or network. */
+/** Bytes of large bodies in memory, reserved from before reading until the response: [total, per person or network]. */
 const mostSent = { staff: [200 * 2 ** 20, 50 * 2 ** 20], strangers: [100 * 2 ** 20, 6 * 2 ** 20] } as const
-/** A request that has not come whole by then is cut off: three megabytes over a poor line take five minutes. */
+/** Timeout for receiving a whole request. Three megabytes take five minutes on a poor connection. */
 const requestMilliseconds = 600_000
 
-/** Whoever announces a large body and then sends nothing of it for so long is cut off: it holds a place. */
+/** Idle timeout while receiving a large body, because a stalled upload holds quota. */
 const silentMilliseconds = 20_000
 
 export interface HttpParts {
   pool: Pool
-  /** Connections of their own for what anybody may ask: however many strangers come, those who have signed in do not wait for them. */
+  /** A separate pool for public operations, so that signed-in users never wait behind anonymous traffic. */
   strangersPool: Pool
   sessions: Sessions
   secrets: Secrets
@@ -72,13 +72,13 @@ export interface HttpParts {
   lowPriority: LowPriorityScheduler
   /** Scheme and host people use; undefined: this machine only. */
   publicUrl: string | undefined
-  /** Addresses of proxies in front: only they are believed when they say for whom they ask. */
+  /** Reverse proxies whose forwarded client address is trusted. */
   proxies: readonly string[]
-  /** Check every answer against its schema (tests). */
+  /** Check every response against its schema (tests). */
   checkAnswers: boolean
 }
 
-/** Builds the server from what the modules handle. @throws Error when an operation has no handler or two */
+/** Builds the server from the modules' handlers. @throws Error when an operation has no handler or two */
 export function buildHttp(parts: HttpParts, operations: readonly Operation[], handled: readonly RouteHandler[]): FastifyInstance {
   const { log } = parts
   const app = fastify({
@@ -91,7 +91,7 @@ export function buildHttp(parts: HttpParts, operations: readonly Operation[], ha
     clientErrorHandler: presentToSocket,
     frameworkErrors: (error, request, reply) => present(reply, toDomainError(error), languageOf(request), log, ''),
   })
-  // Read and judged by the operation, once it is known who asks.
+  // Bodies stay raw here; they are parsed and validated after authorization.
   app.removeAllContentTypeParsers()
   app.addContentTypeParser('*', { parseAs: 'buffer' }, (_request, body, done) => done(null, body))
   app.addContentTypeParser('application/json', { parseAs: 'buffer' }, (_request, body: Buffer, done) =>
@@ -123,10 +123,10 @@ export function buildHttp(parts: HttpParts, operations: readonly Operation[], ha
 interface Door extends HttpParts {
   origin: Origin
   budget: Budget
-  /** `known`: nobody has signed in yet, on a device where somebody has before. Strangers, however many come, leave them theirs. */
+  /** `known`: anonymous requests from a device with an earlier sign-in. Other anonymous traffic cannot use up their quota. */
   inWork: Record<keyof typeof mostInWork, Quota>
   sent: Record<Side, Quota>
-  /** For the connections of each pool. */
+  /** Queues for the connections of each pool. */
   turns: Record<Side, FairQueue>
 }
 
@@ -134,7 +134,7 @@ const sideOf = ({ access }: Operation): Side => ('public' in access || 'secret' 
 
 type Asker = Pick<Call<Operation>, 'caller' | 'network' | 'device'>
 
-/** Who takes a turn. */
+/** The client's key in queues and quotas. */
 const whoOf = ({ caller, network, device }: Asker): string => caller.account?.id ?? (device.isKnown ? device.id : network)
 
 function route(app: FastifyInstance, parts: Door, handled: RouteHandler): void {
@@ -147,7 +147,7 @@ function route(app: FastifyInstance, parts: Door, handled: RouteHandler): void {
     url: placeOf(operation),
     bodyLimit,
     onRequest: flooded === undefined ? makeRoom : [turnAway(parts, operation, flooded, bodyLimit), makeRoom],
-    // A question for the headers of a stream would never end.
+    // A HEAD request for a stream would never end.
     exposeHeadRoute: handled.kind !== 'stream',
     errorHandler: (error, request, reply) =>
       present(reply, toDomainError(error), languageOf(request), parts.log, pathOf(request), handled.refusal),
@@ -167,14 +167,14 @@ function route(app: FastifyInstance, parts: Door, handled: RouteHandler): void {
   async function makeRoom(request: FastifyRequest, reply: FastifyReply): Promise<void> {
     const bytes = Math.min(bodyLimit, announced(request))
     if (bytes <= strangersBodyLimit) return
-    // A large body is not even read from somebody who may not send it, nor from one who is still sending others.
+    // Check authentication and the upload quota before reading a large body.
     const { account } = await identify(parts, operation, request, 'zh')
     if (account === null && side === 'staff') throw new DomainError('NOT_SIGNED_IN')
-    // Sent behind another request on the same connection, which no browser does: its end would not be seen.
+    // Reject pipelined requests, which browsers never send: the `close` event that frees the quota might not fire.
     if (reply.raw.socket === null || reply.raw.destroyed) throw new DomainError('BAD_REQUEST')
     reply.raw.once('close', parts.sent[side].take(account?.id ?? networkOf(request.ip), bytes))
     const { socket } = request.raw
-    // A request that a test injects has none.
+    // A request that a test injects has no real socket.
     if (!(socket instanceof Socket)) return
     const cutOff = () => socket.destroy()
     socket.setTimeout(silentMilliseconds, cutOff)
@@ -225,7 +225,7 @@ function route(app: FastifyInstance, parts: Door, handled: RouteHandler): void {
     const isDone = operation.nameless === true ? undefined : parts.lowPriority.claim()
     const result = await run(call).finally(isDone)
     reply.headers(protectiveHeaders)
-    // Phones set their clocks by it, and Node would tell the real time.
+    // Phones set their clocks from this header, and Node's default ignores the test clock.
     if (clockAhead() !== 0) reply.header('date', new Date().toUTCString())
     if (operation.anySite === true) reply.headers({ 'access-control-allow-origin': '*', 'cross-origin-resource-policy': 'cross-origin' })
     if (carried.send()) return
@@ -238,13 +238,13 @@ function route(app: FastifyInstance, parts: Door, handled: RouteHandler): void {
 const announced = ({ headers }: FastifyRequest): number =>
   headers['transfer-encoding'] === undefined ? Number(headers['content-length'] ?? 0) : Infinity
 
-/** Whoever finds the line full is refused before anything of theirs is read. */
+/** Rejects a request before reading its body when the queue is full. */
 function turnAway({ metrics }: Door, { id }: Operation, line: FairQueue, bodyLimit: number): onRequestHookHandler {
   const refuse = presentOften(id)
   return (request, reply, goOn) => {
     const refusal = line.refusalOf(networkOf(request.ip))
     if (refusal === undefined) return goOn()
-    // To keep the connection, all of the body would have to be taken in, however long it is.
+    // Keeping the connection open would require reading the whole oversized body.
     if (announced(request) > bodyLimit) reply.raw.setHeader('connection', 'close')
     refuse(reply, refusal, languageOf(request))
     metrics.request(id, refusal.status, 0)
@@ -253,7 +253,7 @@ function turnAway({ metrics }: Door, { id }: Operation, line: FairQueue, bodyLim
 
 interface Runner {
   run: (call: Call<Operation>) => Promise<unknown>
-  /** Of work that gives way: its line, which a flood keeps full. */
+  /** The queue of a low-priority operation, which a flood keeps full. */
   flooded?: FairQueue
 }
 
@@ -294,14 +294,14 @@ function runner(parts: Door, handled: RouteHandler): Runner {
   return { run: (call) => (side === 'strangers' && call.device.isKnown ? ofKnown : turns).run(whoOf(call), () => run(call)) }
 }
 
-/** Some of what lies inside a scope, which may be all there is or next to nothing. */
+/** Is this a paged list within a scope? A scope may hold all rows or almost none. */
 const isListInScope = ({ access, query }: Operation): boolean =>
   'within' in access && query instanceof z.ZodObject && 'limit' in query.shape
 
-/** Places beyond their scope that one person may ask for in an hour: a page that is out of date asks for some. */
+/** Out-of-scope requests allowed per person and hour. A stale page causes a few. */
 const beyondAnHour = 1000
 
-/** What lies beyond the scope is not there for whoever asks; that they asked is on record. @throws the refusal, and TOO_MANY_ATTEMPTS */
+/** Audits an out-of-scope request, which the caller sees as NOT_FOUND. @throws the given error, or TOO_MANY_ATTEMPTS */
 async function refuseBeyond(
   { pool, secrets, turns }: Door,
   { id, access }: Operation,

@@ -1,4 +1,4 @@
-/** Who sends a request: the network, the device, the account and the post they act in. */
+/** Identifies a request's network, device, account and post. */
 import { isIPv6 } from 'node:net'
 import type { FastifyRequest } from 'fastify'
 import { cut } from '#contract/characters'
@@ -20,8 +20,8 @@ interface Doorkeeper {
 }
 
 /**
- * Whose budget a request counts against. Whoever has an IPv6 address has as many as they like, so the first half of it counts.
- * @param address nothing when whoever asked has gone already
+ * The network key for rate limits. An IPv6 client controls many addresses, so only the /64 prefix counts.
+ * @param address undefined when the client has already disconnected
  */
 export function networkOf(address = ''): string {
   const plain = address.replace(/^::ffff:(?=\d+\.)/i, '')
@@ -35,7 +35,7 @@ export function networkOf(address = ''): string {
 const cookieOf = (request: FastifyRequest, name: string): string | undefined =>
   new RegExp(`(?:^|;\\s*)${name}=([A-Za-z0-9_.-]{20,400})(?:;|$)`).exec(request.headers.cookie ?? '')?.[1]
 
-/** What the device calls itself. An EventSource can set no headers, so a stream names device and post in its address. */
+/** The id that the device sent. EventSource cannot set headers, so streams pass device and post in the query. */
 function deviceIdOf({ headers, query }: FastifyRequest): string | undefined {
   const id = (one(headers['x-device-id']) ?? one((query as Record<string, unknown>)['device']))?.toLowerCase()
   return isId(id) ? id : undefined
@@ -46,7 +46,7 @@ export const deviceOf = (secrets: Secrets, request: FastifyRequest): KnownDevice
 
 const one = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined)
 
-/** The query without what `identify` reads of it. */
+/** The query without the parameters that `identify` uses. */
 export function queryOf(request: FastifyRequest): Record<string, unknown> {
   const { device: _device, post: _post, ...query } = request.query as Record<string, unknown>
   return query
@@ -55,7 +55,7 @@ export function queryOf(request: FastifyRequest): Record<string, unknown> {
 export async function identify(parts: Doorkeeper, operation: Operation, request: FastifyRequest, language: 'zh' | 'en'): Promise<Caller> {
   const [token, deviceId] = [cookieOf(request, sessionCookie), deviceIdOf(request)]
   const account = token === undefined || deviceId === undefined ? undefined : await parts.sessions.recognise(token, deviceId)
-  // A token that we did not give costs its network what any stranger's question does.
+  // A forged token counts against its network's rate limit, like an anonymous request.
   if (account === undefined && token !== undefined && !parts.sessions.isOurs(token)) parts.budget.take(networkOf(request.ip))
   const wanted = one(request.headers['x-post']) ?? one((request.query as Record<string, unknown>)['post'])
   const secret = 'secret' in operation.access ? (one(request.headers['x-secret']) ?? null) : null
@@ -68,7 +68,7 @@ export async function identify(parts: Doorkeeper, operation: Operation, request:
   }
 }
 
-/** The post named, or the first. One that is no longer held is refused where a post is needed; to ask who one is, it does not matter. */
+/** The requested post, or the first one. A post that is no longer held is rejected only if the operation needs a post. */
 function postOf(account: Account | undefined, wanted: string | undefined, needed: boolean): Post | null {
   if (account === undefined) return null
   const post = account.posts.find((p) => p.id === wanted)
@@ -77,7 +77,7 @@ function postOf(account: Account | undefined, wanted: string | undefined, needed
   return account.posts[0] ?? null
 }
 
-/** A header holds no Chinese, so the purpose comes percent-encoded; at most 200 characters are kept. */
+/** Headers cannot contain Chinese, so the purpose is percent-encoded; at most 200 characters are kept. */
 function purposeOf(request: FastifyRequest): string | null {
   const given = one(request.headers['x-purpose'])
   if (given === undefined) return null

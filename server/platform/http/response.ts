@@ -1,9 +1,9 @@
-/** What an answer carries beside its JSON: cookies, bytes, a kept file and its name. */
+/** Response extras besides JSON: cookies, raw bytes, a stored file and its download name. */
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { ResponseExtras } from '../operations/handle.ts'
 import { type FileOnDisk, sendKept } from '../operations/ranges.ts'
 
-/** Keeps cookies and bytes until the transaction is committed: a refused or repeated work leaves none behind. */
+/** Buffers cookies and bytes until commit, so that a failed or retried transaction sends none. */
 export function carrier(isSecure: boolean, request: FastifyRequest, reply: FastifyReply): { answer: ResponseExtras; send(): boolean } {
   const cookies = new Map<string, string>()
   let content: { bytes: Buffer; mediaType: string } | undefined
@@ -38,7 +38,7 @@ export function carrier(isSecure: boolean, request: FastifyRequest, reply: Fasti
   }
 }
 
-/** A header holds no Chinese: the name is percent-encoded (RFC 5987), with an ending alone for those who cannot read that. */
+/** Headers cannot contain Chinese, so the name is percent-encoded (RFC 5987). Older clients get `file` plus the extension. */
 function dispositionOf(name: string): string {
   const ending = /\.[a-z0-9]{1,5}$/.exec(name)?.[0] ?? ''
   const encoded = encodeURIComponent(name).replaceAll(/['()*]/g, (c) => `%${c.charCodeAt(0).toString(16).toUpperCase()}`)

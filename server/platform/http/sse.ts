@@ -1,23 +1,23 @@
-/** Server-sent events to one follower. The follower reconnects by itself and names the last event it saw. */
+/** Server-sent events to one subscriber. The client reconnects automatically and sends the id of its last event. */
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { Channel } from '../operations/handle.ts'
 
 /** A comment every 20 s keeps proxies from closing a quiet stream. */
 const heartbeatMilliseconds = 20_000
-/** How often is asked whether the follower may still follow; a change in this process is looked at at once. */
+/** Interval for rechecking the subscriber's access. A change in this process triggers an immediate check. */
 const lookMilliseconds = 10_000
-/** A follower that reads so slowly that this much waits is dropped; it comes back and resumes where it was. */
+/** A slow subscriber is disconnected when this much is buffered; it reconnects and resumes. */
 const mostUnreadBytes = 256 * 1024
 
-/** Whoever has signed out, or lost the post in which they listened, hears nothing more. */
+/** Access check that ends the stream when the subscriber signs out or loses their post. */
 interface Entrance {
-  /** @throws when the follower would not be let in now */
+  /** @throws when the subscriber is no longer authorized */
   isStillLetIn(): Promise<void>
-  /** Calls `look` after sessions or posts have changed in this process. @returns stops it */
+  /** Calls `look` after sessions or posts have changed in this process. @returns an unsubscribe function */
   onChange(look: () => void): () => void
 }
 
-/** Takes over the answer and opens the stream; `work` sends until the follower has gone. */
+/** Takes over the response and opens the stream; `work` sends events until the subscriber disconnects. */
 export function openStream(request: FastifyRequest, reply: FastifyReply, entrance: Entrance, work: (channel: Channel) => void): void {
   reply.hijack()
   const gone = new AbortController()

@@ -1,4 +1,4 @@
-/** Given few places: whoever asks for much waits behind themselves. Seen to fail: with one queue for all, where 46 papers of one shut out everybody. */
+/** A busy client delays only itself. With a single FIFO queue, one user's 46 document requests would block all other users. */
 import { expect, test } from 'vitest'
 import { DomainError } from '../runtime/errors.ts'
 import { FairQueue } from './fairQueue.ts'
@@ -22,7 +22,7 @@ function held() {
 }
 const refusedOf = (results: PromiseSettledResult<string>[]) => results.filter(({ status }) => status === 'rejected').length
 
-test('one who asks for 46 is refused the rest, and others are served in between', async () => {
+test('when one client sends 46 requests, the excess is rejected and other clients are still served', async () => {
   const turns = new FairQueue(2, 40)
   const job = held()
   const many = Array.from({ length: 46 }, (_, n) => turns.run('one', job.work(`one ${n}`)))
@@ -39,7 +39,7 @@ test('one who asks for 46 is refused the rest, and others are served in between'
   expect(refusedOf(await settled), 'one at work, ten waiting').toBe(35)
 })
 
-test('turns go round: whoever has had one waits behind the others', async () => {
+test('waiting clients are served round-robin', async () => {
   const turns = new FairQueue(1, 40)
   const job = held()
   const all = ['a', 'a', 'a', 'b', 'b', 'c'].map((who, n) => turns.run(who, job.work(`${who}${n}`)))
@@ -48,7 +48,7 @@ test('turns go round: whoever has had one waits behind the others', async () => 
   expect(job.running).toEqual(['a0', 'a1', 'b3', 'c5', 'a2', 'b4'])
 })
 
-test('when everybody waits, newcomers are asked to come back', async () => {
+test('new requests get BUSY when the queue is full', async () => {
   const turns = new FairQueue(1, 4)
   const job = held()
   const all = ['a', 'b', 'c', 'd', 'e'].map((who) => turns.run(who, job.work(who)))

@@ -1,6 +1,6 @@
 /**
- * Taking turns: so many at once, so many waiting, the rest are asked to come back. Whoever asks for much waits behind themselves: turns go round
- * from one to the next, and nobody fills the places of all.
+ * Concurrency limiter with a bounded queue; overflow gets BUSY. Clients are served round-robin, so a busy client delays only itself and
+ * cannot fill the queue.
  */
 import { DomainError } from '../runtime/errors.ts'
 
@@ -9,14 +9,14 @@ export const busyYourself = {
   en: 'What you asked for before is still being done; wait until it is finished.',
 }
 
-/** Made once: in a flood they are said hundreds of times a second. */
+/** Created once, because a flood triggers them hundreds of times a second. */
 const ownAreTaken = new DomainError('BUSY', { retryAfter: 5, sentence: busyYourself })
 const allAreTaken = new DomainError('BUSY', { retryAfter: 5 })
 
-/** What waits, by whose it is. A quarter of the places is one's own. */
+/** Waiting items, grouped by client. One client may use a quarter of the capacity. */
 export class Line<T> {
   readonly #most: number
-  /** In the order in which their next turn comes. */
+  /** In round-robin order. */
   readonly #waiting = new Map<string, T[]>()
   #length = 0
 
@@ -32,7 +32,7 @@ export class Line<T> {
     return this.#waiting.has(who)
   }
 
-  /** Why there is no place for this one; undefined when there is. */
+  /** The error that `add` would throw for this client, or undefined. */
   refusalOf(who: string): DomainError | undefined {
     if ((this.#waiting.get(who)?.length ?? 0) >= Math.ceil(this.#most / 4)) return ownAreTaken
     return this.#length >= this.#most ? allAreTaken : undefined
@@ -48,11 +48,11 @@ export class Line<T> {
     this.#length += 1
   }
 
-  /** The next ones, one of each in turn. @param most so many at most @param isReady may this one have a turn now? */
+  /** Takes the next items round-robin. @param most maximum count @param isReady whether this client may run now */
   take(most: number, isReady: (who: string) => boolean = () => true): T[] {
     const taken: T[] = []
     if (this.#length === 0) return taken
-    // Whoever is put behind the others comes up again in the same walk.
+    // A client that is moved to the end of the map is visited again in the same loop.
     for (const [who, own] of this.#waiting) {
       if (!isReady(who)) continue
       taken.push(own.shift() as T)
@@ -72,14 +72,14 @@ export class FairQueue {
   readonly #working = new Map<string, number>()
   #running = 0
 
-  /** @param mostOfOne how many of those at once may be of the same one; default: all but one place, which is left to others */
+  /** @param mostOfOne concurrent slots per client; default: all but one, which is left for other clients */
   constructor(atOnce: number, mostWaiting: number, mostOfOne = Math.max(1, atOnce - 1)) {
     this.#atOnce = atOnce
     this.#mostOfOne = mostOfOne
     this.#line = new Line(mostWaiting)
   }
 
-  /** Runs the work when it is its turn. @param who takes the turn: an account, or a network @throws DomainError BUSY when too many wait */
+  /** Runs the work when a slot is free. @param who an account or a network @throws DomainError BUSY when the queue is full */
   async run<T>(who: string, work: () => Promise<T>): Promise<T> {
     if (this.#running < this.#atOnce && this.#isReady(who) && !this.#line.has(who)) this.#begin(who)
     else {
@@ -97,7 +97,7 @@ export class FairQueue {
     }
   }
 
-  /** Why this one could not even wait now; undefined when they could. */
+  /** The error for this client if the queue has no room for it, or undefined. */
   refusalOf(who: string): DomainError | undefined {
     return this.#line.refusalOf(who)
   }
@@ -109,7 +109,7 @@ export class FairQueue {
     this.#working.set(who, (this.#working.get(who) ?? 0) + 1)
   }
 
-  /** The place passes to the next who may take it, so that no newcomer slips in between. */
+  /** Passes the slot directly to the next eligible client, so that a new arrival cannot jump the queue. */
   #end(who: string): void {
     this.#running -= 1
     const left = (this.#working.get(who) ?? 1) - 1

@@ -1,4 +1,4 @@
-/** Group commit: calls that arrive together commit together, and each gets its own answer. */
+/** Group commit: calls that arrive together commit together, and each gets its own result. */
 import { randomUUID } from 'node:crypto'
 import pg from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
@@ -28,7 +28,7 @@ afterAll(async () => {
 
 beforeEach(() => owner.query('truncate public.mark'))
 
-/** Marks each number; refuses multiples of ten, and cannot do the poisoned one at all. */
+/** Inserts each number. Rejects multiples of ten, and fails with an SQL error on `poison`. */
 async function mark(ctx: Context, numbers: number[], poison = -1): Promise<(string | DomainError)[]> {
   const wanted = numbers.filter((n) => n % 10 !== 0)
   await ctx.query(sql`insert into public.mark (n) select * from unnest(${wanted.map((n) => (n === poison ? null : n))}::int[])`)
@@ -39,8 +39,8 @@ const outcome = (answer: Promise<unknown>) => answer.then(String, (error: unknow
 const numbers = (from: number, until: number) => Array.from({ length: until - from }, (_, i) => from + i)
 const nobody = () => null
 
-describe('a group', () => {
-  test('answers each call with its own outcome, in few transactions', async () => {
+describe('a batch', () => {
+  test('gives each call its own result and uses few transactions', async () => {
     const batch = new Batch<number, string>(pool, 50, mark, nobody)
     const outcomes = await Promise.all(numbers(1, 301).map((n) => outcome(batch.add(String(n), n))))
     expect(outcomes).toEqual(numbers(1, 301).map((n) => (n % 10 === 0 ? 'WRONG_STATE' : `marked ${n}`)))
@@ -51,7 +51,7 @@ describe('a group', () => {
     expect(rows[0]?.groups).toBeLessThan(30)
   })
 
-  test('begins beside another when enough wait for it, and never as a third', async () => {
+  test('starts in parallel when enough calls wait, with at most two running', async () => {
     const gate = Promise.withResolvers<void>()
     const sizes: number[] = []
     const batch = new Batch<number, string>(
@@ -80,22 +80,22 @@ describe('a group', () => {
     expect(await Promise.all(answers)).toEqual(numbers(1, 40).map((n) => (n % 10 === 0 ? 'WRONG_STATE' : `marked ${n}`)))
   })
 
-  test('is not spoilt by a call that cannot be done', async () => {
+  test('with one failing call still completes the others', async () => {
     const batch = new Batch<number, string>(pool, 50, (ctx, inputs) => mark(ctx, inputs, 7), nobody)
     const outcomes = await Promise.all(numbers(1, 41).map((n) => outcome(batch.add(String(n), n))))
-    // Before calls were then done alone, all forty failed with the one.
+    // Without retrying each call alone, all forty would fail.
     expect(outcomes.filter((o) => o === 'UNEXPECTED')).toHaveLength(1)
     expect(outcomes[6]).toBe('UNEXPECTED')
     expect(outcomes.filter((o) => o.startsWith('marked'))).toHaveLength(35)
     expect(outcomes.filter((o) => o === 'WRONG_STATE')).toHaveLength(4)
   })
 
-  test('that answers too few of its calls fails rather than inventing answers', async () => {
+  test('that returns too few results fails', async () => {
     const batch = new Batch<number, string>(pool, 50, async () => [], nobody)
     expect(await outcome(batch.add('', 1))).toBe('UNEXPECTED')
   })
 
-  test('that lost its connection is told to all as DATABASE_AWAY and done for none', async () => {
+  test('that loses its connection gives every call DATABASE_AWAY and writes nothing', async () => {
     const batch = new Batch<number, string>(
       pool,
       50,
@@ -112,7 +112,7 @@ describe('a group', () => {
     expect((await owner.query('select from public.mark')).rowCount).toBe(0)
   })
 
-  test('shows row-level security the own records of its callers and no scope', async () => {
+  test('sets row-level security to its callers’ own records and no scope', async () => {
     const seen: { scope: string; self: string }[] = []
     const batch = new Batch<string, string>(
       pool,
@@ -129,7 +129,7 @@ describe('a group', () => {
   })
 })
 
-test('beyond five thousand waiting, newcomers are asked to come back', async () => {
+test('new calls get BUSY when five thousand are waiting', async () => {
   let open = () => {}
   const gate = new Promise<void>((resolve) => (open = resolve))
   const batch = new Batch<number, number>(pool, 10, async (_ctx, inputs) => (await gate, inputs), nobody)
@@ -139,8 +139,8 @@ test('beyond five thousand waiting, newcomers are asked to come back', async () 
   expect(await Promise.all(waiting)).toEqual(numbers(0, 5000))
 })
 
-// Was: first come, first served; whoever had sent four thousand was before everybody.
-test('one who sends thousands waits behind themselves, and does not fill every place', async () => {
+// With a FIFO queue, one client's four thousand calls would delay every other client.
+test('a client that sends thousands of calls delays only itself and cannot fill the queue', async () => {
   const gates: (() => void)[] = []
   const groups: number[][] = []
   let isHeld = true

@@ -1,4 +1,4 @@
-/** Group commit: what arrives while a group is being committed forms the next one. Whoever sends much waits behind themselves. */
+/** Group commit: calls that arrive while one batch commits form the next. A busy client delays only itself. */
 import type { Context } from '../db/context.ts'
 import { transactWithRetry } from '../db/transact.ts'
 import { isDatabaseAway, type Pool } from '../db/database.ts'
@@ -13,7 +13,7 @@ interface Waiting<In, Out> {
 
 type Work<In, Out> = (ctx: Context, inputs: In[]) => Promise<(Out | DomainError)[]>
 
-/** Calls that may wait before newcomers are told to come back. */
+/** Queue capacity; further calls get BUSY. */
 const mostWaiting = 5000
 const enoughForASecond = 12
 
@@ -23,12 +23,12 @@ export class Batch<In, Out> {
   readonly #work: Work<In, Out>
   readonly #selfOf: (input: In) => string | null
   readonly #waiting = new Line<Waiting<In, Out>>(mostWaiting)
-  /** Groups under way: a second begins when enough wait for it, since two at once are each half as large. */
+  /** Running batches. A second one starts only when enough calls wait, since it halves the batch size. */
   #running = 0
 
   /**
-   * @param most calls in one group
-   * @param selfOf the caller's own record: row-level security shows a group the own records of its callers and nothing else
+   * @param most maximum calls per batch
+   * @param selfOf the caller's own record; row-level security shows a batch only its callers' own records
    */
   constructor(pool: Pool, most: number, work: Work<In, Out>, selfOf: (input: In) => string | null) {
     this.#pool = pool
@@ -37,7 +37,7 @@ export class Batch<In, Out> {
     this.#selfOf = selfOf
   }
 
-  /** @param who takes the turn: an account, or a network @throws DomainError BUSY when too many wait; otherwise what the work says of this call */
+  /** @param who an account or a network @throws DomainError BUSY when the queue is full, or this call's error from `work` */
   add(who: string, input: In): Promise<Out> {
     const promise = new Promise<Out>((resolve, reject) => this.#waiting.add(who, { input, resolve, reject }))
     if (this.#running === 0 || (this.#running === 1 && this.#waiting.length >= enoughForASecond)) {
@@ -51,14 +51,17 @@ export class Batch<In, Out> {
     while (this.#waiting.length > 0) {
       const group = this.#waiting.take(this.#most)
       const answer = await this.#commit(group)
-      // While callers are answered PostgreSQL is already at the next group.
+      // Defer the responses, so that PostgreSQL works on the next batch while they are sent.
       if (this.#waiting.length > 0) setImmediate(answer)
       else answer()
     }
     this.#running -= 1
   }
 
-  /** One call that cannot be done must not fail its neighbours: then each is done alone. @returns tells each of them what became of it */
+  /**
+   * Commits a batch. On failure, retries each call alone so that one bad call cannot fail the others.
+   * @returns a function that settles each call's promise
+   */
   async #commit(group: Waiting<In, Out>[]): Promise<() => void> {
     try {
       const outcomes = await this.#attempt(group.map((w) => w.input))

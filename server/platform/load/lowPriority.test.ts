@@ -1,4 +1,4 @@
-/** Given a clock that is moved by hand: what gives way goes in the gaps, rests, and is never kept for ever. */
+/** With fake timers: low-priority work runs between requests, sleeps under load and never starves. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { Pause } from '../db/context.ts'
 import { LowPriorityScheduler } from './lowPriority.ts'
@@ -24,7 +24,7 @@ async function statements(count: number, pause: Pause): Promise<void> {
   }
 }
 
-test('it takes its share of the time while others come, in stretches, and all of it once they are gone', async () => {
+test('low-priority work runs in limited bursts under load, and continuously when the server is idle', async () => {
   const work = way.giveWay(9, statements)
   void (async () => {
     for (let n = 0; n < 100; n += 1) await work(1)
@@ -40,7 +40,7 @@ test('it takes its share of the time while others come, in stretches, and all of
   expect(done).toBe(100)
 })
 
-test('no statement begins while somebody else is at work', async () => {
+test('no low-priority statement starts while a request is active', async () => {
   void way.giveWay(9, statements)(3)
   await pass(5)
   const [first, second] = [way.claim(), way.claim()]
@@ -53,7 +53,7 @@ test('no statement begins while somebody else is at work', async () => {
   expect(done).toBe(3)
 })
 
-test('whoever stays at work is waited for once, and not by the work that comes later', async () => {
+test('a long-running request delays low-priority work only once', async () => {
   const work = way.giveWay(9, statements)
   way.claim()
   void work(2).then(() => work(2))
@@ -63,7 +63,7 @@ test('whoever stays at work is waited for once, and not by the work that comes l
   expect(done).toBe(4)
 })
 
-test('however short the gaps are, a transaction is not kept open by them', async () => {
+test('back-to-back requests do not keep a low-priority transaction open indefinitely', async () => {
   void way.giveWay(9, statements)(10)
   for (let n = 0; n < 4; n += 1) {
     await pass(2)
@@ -74,7 +74,7 @@ test('however short the gaps are, a transaction is not kept open by them', async
   expect(done).toBe(10)
 })
 
-test('one slow request does not end the pauses for others', async () => {
+test('one slow request does not disable pausing for later requests', async () => {
   way.claim()
   await pass(1000)
   const leave = way.claim()
@@ -86,7 +86,7 @@ test('one slow request does not end the pauses for others', async () => {
   expect(done).toBe(1)
 })
 
-test('what comes seldom never rests', async () => {
+test('infrequent low-priority work never sleeps', async () => {
   const work = way.giveWay(9, statements)
   for (let n = 1; n <= 20; n += 1) {
     way.claim()()
@@ -97,7 +97,7 @@ test('what comes seldom never rests', async () => {
   }
 })
 
-test('waiting is no work, and earns no rest', async () => {
+test('time spent paused does not count as work time', async () => {
   const work = way.giveWay(9, statements)
   const leave = way.claim()
   void work(1).then(() => work(1))
@@ -108,7 +108,7 @@ test('waiting is no work, and earns no rest', async () => {
   expect(done).toBe(2)
 })
 
-test('projections pause only shortly after such work', async () => {
+test('projections pause only shortly after low-priority work', async () => {
   expect(way.following()).toBeUndefined()
   await way.giveWay(9, statements)(0)
   way.claim()

@@ -1,17 +1,19 @@
 /**
- * Turns share connections, not the processor. Work that gives way goes on in the gaps between the requests of others, statement by statement, and
- * rests while they keep coming. The projections that follow it go in the gaps too: they cost more than the work itself (ADR 0044).
+ * The request queue limits connections, not CPU. Low-priority work runs one statement at a time while no other request is active, and
+ * sleeps while requests keep arriving. The projections it triggers yield too, since they cost more than the work itself (ADR 0044).
  */
 import type { Pause } from '../db/context.ts'
 
-/** Others count as gone when none has come for so long. */
+/** The server counts as idle when no normal request has arrived for this long. */
 const quietMilliseconds = 100
-/** Calls follow each other for so long before they rest, so that the projections follow them together. */
+/** Calls run back to back for this long before sleeping, so that projections process them in one batch. */
 const stretchMilliseconds = 100
 const mostRestMilliseconds = 2000
-/** Work pauses only so long after it began, since an open transaction holds back every projection; and no request is waited for longer. */
+/**
+ * Work pauses only within this time from its start, since an open transaction blocks projections. Also the longest wait for one request.
+ */
 const patienceMilliseconds = 300
-/** Projections have read what happened by then. */
+/** Projections are expected to have read the work's events within this time. */
 const followedMilliseconds = 1500
 
 export class LowPriorityScheduler {
@@ -20,13 +22,13 @@ export class LowPriorityScheduler {
   readonly #inWork = new Set<() => void>()
   readonly #waiting = new Set<() => void>()
 
-  /** Somebody has come who goes first. @returns says that they are done */
+  /** Registers a normal-priority request. @returns a function to call when it is done */
   claim(): () => void {
     this.#claimedUntil = performance.now() + quietMilliseconds
     const leave = () => {
       clearTimeout(timer)
       this.#inWork.delete(leave)
-      // Their answer leaves first, and what has come meanwhile is seen.
+      // Deferred, so that the response is sent and new requests are registered first.
       if (this.#inWork.size === 0 && this.#waiting.size > 0) setImmediate(this.#goOn)
     }
     const timer = setTimeout(leave, patienceMilliseconds)
@@ -38,14 +40,18 @@ export class LowPriorityScheduler {
     if (this.#inWork.size === 0) for (const go of this.#waiting) go()
   }
 
-  /** @param restPerWork it rests so many times as long as it has worked @param work called one at a time; it hands the pause to its transactions */
+  /**
+   * Wraps work to run at low priority.
+   * @param restPerWork ratio of sleep time to work time
+   * @param work called one at a time; it must pass `pause` to its transactions
+   */
   giveWay<Asked, T>(restPerWork: number, work: (asked: Asked, pause: Pause) => Promise<T>): (asked: Asked) => Promise<T> {
     let [restsUntil, worked, ended] = [0, 0, 0]
     const rest = () => Math.min(restsUntil, this.#claimedUntil) - performance.now()
     return async (asked) => {
       for (let left = rest(); left > 0; left = rest()) await new Promise((resolve) => setTimeout(resolve, left))
       const began = performance.now()
-      // The time in which nobody asked was rest too.
+      // Idle time counts as sleep.
       worked = Math.max(0, worked - (began - ended) / restPerWork)
       const { pause, waited } = this.#pauses()
       try {
@@ -60,12 +66,12 @@ export class LowPriorityScheduler {
     }
   }
 
-  /** For one transaction of a projection; undefined unless work that gives way was done a moment ago. */
+  /** The pause function for one projection transaction; undefined unless low-priority work ran recently. */
   following(): Pause | undefined {
     return performance.now() < this.#followedUntil ? this.#pauses().pause : undefined
   }
 
-  /** The pause of work that begins now, and the milliseconds it has taken so far. */
+  /** A pause function for work that starts now, and the milliseconds spent paused so far. */
   #pauses(): { pause: Pause; waited: () => number } {
     const began = performance.now()
     let waited = 0

@@ -1,4 +1,4 @@
-/** Numbers for the operator, in Prometheus' text format. None of them is about a person. */
+/** Operator metrics in the Prometheus text format. They contain no personal data. */
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client'
 import type { Pool } from '../db/database.ts'
 import type { SmsOutcome } from '../notifications/sms.ts'

@@ -1,8 +1,8 @@
-/** Room that nobody fills alone. Seen to fail while requests in work were one number for all. */
+/** In-flight quota. With only a total limit, one client could use all of it. */
 import { expect, test } from 'vitest'
 import { Quota } from './quota.ts'
 
-test('one takes a part, the rest is left to others, and what is given back is free again', () => {
+test('enforces the per-client and total limits, and frees released capacity', () => {
   const room = new Quota(10, 4)
   const back = room.take('one', 3)
   expect(() => room.take('one', 2)).toThrow('BUSY')

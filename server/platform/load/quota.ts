@@ -1,4 +1,4 @@
-/** Room for what is under way: so much in all, and of that so much for one, so that nobody fills it alone. What finds none is refused at once. */
+/** In-flight quota with a total limit and a limit per client, so that no client fills it alone. Excess is rejected immediately. */
 import { DomainError } from '../runtime/errors.ts'
 import { busyYourself } from './fairQueue.ts'
 
@@ -13,7 +13,7 @@ export class Quota {
     this.#mostOfOne = mostOfOne
   }
 
-  /** @param who an account, or a network @returns gives it back @throws DomainError BUSY */
+  /** @param who an account, or a network @returns a release function @throws DomainError BUSY */
   take(who: string, amount: number): () => void {
     const own = (this.#taken.get(who) ?? 0) + amount
     if (own > this.#mostOfOne) throw new DomainError('BUSY', { retryAfter: 5, sentence: busyYourself })

@@ -3,7 +3,7 @@ import type { Context } from '../db/context.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
 import { DomainError } from '../runtime/errors.ts'
 
-/** The fixed window in which attempts are counted now, and the refusal that lasts until it ends. */
+/** The current fixed window, and the error to throw until it ends. */
 function windowOf({ now }: Context, seconds: number): { start: Date; tooMany: () => DomainError } {
   const length = seconds * 1000
   const start = new Date(Math.floor(now.getTime() / length) * length)
@@ -12,7 +12,7 @@ function windowOf({ now }: Context, seconds: number): { start: Date; tooMany: ()
 }
 
 /**
- * Counts one attempt and refuses when there were too many in the window. It counts whatever becomes of the rest.
+ * Counts one attempt and throws when the window's limit is exceeded. The count survives a rollback caused by a DomainError.
  * @param windowSeconds length of the fixed window
  * @throws DomainError TOO_MANY_ATTEMPTS with Retry-After
  */
@@ -27,7 +27,7 @@ export async function rateLimit(ctx: Context, kind: string, key: Buffer, most: n
   if ((await count(ctx)).count > most) throw tooMany()
 }
 
-/** SQL: has this key (SQL, null for nobody) used up its attempts of this window? For a statement that does what it allows in the same moment. */
+/** SQL: has this key (an expression, null for none) reached its limit in this window? For checking and acting in one statement. */
 export function isRateLimited(
   ctx: Context,
   kind: string,
@@ -40,26 +40,28 @@ export function isRateLimited(
     select from platform.attempt t where t.kind = ${kind} and t.key = ${key} and t.window_start = ${start} and t.count >= ${most})`
 }
 
-/** Refuses while as many attempts as are allowed have been counted in the window: then an answer would tell by itself. @throws DomainError TOO_MANY_ATTEMPTS */
+/**
+ * Throws if the limit is reached, without counting an attempt. Any other response would reveal whether a guess is right.
+ * @throws DomainError TOO_MANY_ATTEMPTS
+ */
 export async function assertWithinRateLimit(ctx: Context, kind: string, key: Buffer, most: number, windowSeconds: number): Promise<void> {
   const { spent } = await ctx.get(sql<{ spent: boolean }>`select ${isRateLimited(ctx, kind, sql`${key}`, most, windowSeconds)} as spent`)
   if (spent) throw windowOf(ctx, windowSeconds).tooMany()
 }
 
 const windowMilliseconds = 10_000
-/** Requests of one network in a window; a page asks for a dozen. */
+/** Requests per network and window; a page makes about a dozen. */
 const mostOfStrangers = 600
 
 /**
- * What a network may ask for without anybody there having signed in, each question apart, so that whoever uses one up leaves the others; counted in
- * this process: the first sieve, before the database is asked anything.
- * Devices on which somebody has signed in before have a budget each.
+ * In-process rate limit for anonymous requests, checked before any query. It counts per network and operation, so exhausting one operation
+ * leaves the others usable. Each known device has its own limit.
  */
 export class Budget {
   #taken = new Map<string, number>()
   #ends = 0
 
-  /** @param what the question and the network or device @throws DomainError TOO_MANY_ATTEMPTS with Retry-After */
+  /** @param what the operation and the network or device @throws DomainError TOO_MANY_ATTEMPTS with Retry-After */
   take(what: string): void {
     const now = Date.now()
     if (now >= this.#ends) {

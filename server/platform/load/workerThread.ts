@@ -1,27 +1,27 @@
-/** Work that would hold the one thread of the platform, done in a thread of its own: everybody else is answered meanwhile. */
+/** Runs CPU-heavy work in a worker thread, so that it does not block the event loop. */
 import { Worker } from 'node:worker_threads'
 import { assertNoTransaction } from '../db/transact.ts'
 
-/** Nothing asked of a thread takes nearly as long: one that does not answer is caught in what it was given. */
+/** Far longer than any normal task: a thread that exceeds it is stuck on its input. */
 const patienceMilliseconds = 60_000
 
 export class WorkerThread<Question, Answer> {
   readonly #program: URL
   readonly #what: string
   readonly #patience: number
-  /** Answers come in the order of the questions. */
+  /** Results arrive in the order of the tasks. */
   readonly #waiting: { question: Question; done: (answer: Answer) => void; fail: (error: Error) => void }[] = []
   #worker: Worker | undefined
   #timer: NodeJS.Timeout | undefined
 
-  /** @param program answers each message with one @param what it makes, in the words of whoever waits for it inside a transaction */
+  /** @param program replies once to each message @param what names the work in error messages */
   constructor(program: URL, what: string, patience = patienceMilliseconds) {
     this.#program = program
     this.#what = what
     this.#patience = patience
   }
 
-  /** Starts the thread with the first question, and again after one that ended it. */
+  /** Runs a task. Starts the thread on first use, and again after a failure. */
   ask(question: Question): Promise<Answer> {
     assertNoTransaction(this.#what)
     this.#worker ??= this.#start()
@@ -33,14 +33,14 @@ export class WorkerThread<Question, Answer> {
     })
   }
 
-  /** Gives the question that is worked on its time. */
+  /** Restarts the timeout for the current task. */
   #wait(): void {
     clearTimeout(this.#timer)
     if (this.#waiting.length > 0)
       this.#timer = setTimeout(() => this.#end(new Error(`no answer for ${this.#what}`)), this.#patience).unref()
   }
 
-  /** The question that is worked on has no answer; the others are asked anew. */
+  /** Fails the current task and resends the others to a new thread. */
   #end(error: Error): void {
     void this.#worker?.terminate()
     this.#worker = undefined
@@ -63,7 +63,7 @@ export class WorkerThread<Question, Answer> {
     worker.on('error', (error: Error) => {
       if (worker === this.#worker) this.#end(error)
     })
-    // The process may end whenever it wants to.
+    // The thread must not keep the process alive.
     worker.unref()
     return worker
   }

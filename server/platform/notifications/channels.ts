@@ -1,4 +1,4 @@
-/** The ways of one person: which devices are subscribed, whether text messages are wanted, and whom neither reaches. */
+/** Notification channels per user: push subscriptions, SMS opt-in, and which users cannot be reached. */
 import { randomUUID } from 'node:crypto'
 import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
@@ -10,7 +10,7 @@ import { put } from '../db/rows.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import { isWorthRetrying, sendSms, type SmsGateway } from './sms.ts'
 
-/** Sends the digest by every way its reader has chosen. It says how many there are, never what. */
+/** Sends the digest on every channel that the recipient chose. It reveals the number of notifications, never their content. */
 export class Channels implements DigestGateway {
   readonly #secrets: Secrets
   readonly #sms: SmsGateway
@@ -25,7 +25,7 @@ export class Channels implements DigestGateway {
     this.#post = post
   }
 
-  /** Fails only when no way worked. */
+  /** Fails only when every channel fails. */
   async send(accountId: string, items: readonly unknown[], within: RunInTransaction): Promise<Sent> {
     const [devices, phone] = await within((ctx) => Promise.all([devicesOf(ctx, accountId), phoneForSms(ctx, accountId)]))
     const sent: Sent & { gone: string[] } = { gone: [] }
@@ -39,7 +39,7 @@ export class Channels implements DigestGateway {
     return sent
   }
 
-  /** A number that the provider refuses for good is not tried again for this digest. @throws Error when a later try may succeed */
+  /** A number that the provider rejects permanently is not tried again for this digest. @throws Error when a later try may succeed */
   async #sendText(phone: string, count: number, sent: Sent): Promise<void> {
     // The template DIGEST of contract/administration/smsTemplates.ts, which the platform may not import.
     const text = `您有${count}条新提醒，请打开“一公里”查看。`
@@ -66,7 +66,7 @@ async function phoneForSms(ctx: Context, accountId: string): Promise<Buffer | un
 
 const thisDevice = (ctx: Context) => sql`(select device_id from platform.session where id = ${ctx.account.sessionId})`
 
-/** Subscribes the device of this session; an earlier owner of the same browser is told there no more. @throws DomainError INVALID */
+/** Subscribes this session's device, and unsubscribes any earlier user of the same browser. @throws DomainError INVALID */
 export async function subscribe(ctx: Context, secrets: Secrets, subscription: Subscription): Promise<void> {
   if (!isPushService(subscription.endpoint)) {
     const message =
@@ -87,7 +87,7 @@ export async function unsubscribe(ctx: Context): Promise<void> {
   await ctx.query(sql`delete from platform.push_subscription where account_id = ${ctx.account.id} and device_id = ${thisDevice(ctx)}`)
 }
 
-/** Text messages shown to whom they were sent. */
+/** How many recent text messages the recipient can see. */
 const messagesShown = 5
 
 /** How the digest reaches the caller. */
@@ -107,7 +107,7 @@ export async function chooseSms(ctx: Context, on: boolean): Promise<void> {
   await ctx.query(put('platform.notification_choice', ['accountId'], { accountId: ctx.account.id, sms: on }))
 }
 
-/** Which of these subjects have somewhere to read a notice: signed in on some device, or told by text message. The others need a call. */
+/** The subjects who can receive a notification: signed in on a device, or subscribed to SMS. The others need a phone call. */
 export async function reachedByPhone(ctx: Context, subjectIds: readonly string[]): Promise<Set<string>> {
   const rows = await ctx.query(sql<{ id: string }>`
     select a.subject_id as id from platform.account a

@@ -1,4 +1,4 @@
-/** Notices and jobs: each item told once, nothing by night, one digest a day; a job runs exactly when its transaction was committed. */
+/** Notifications are deduplicated, with one digest a day and none at night. A job runs only if its transaction commits. */
 import { randomUUID } from 'node:crypto'
 import pg from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
@@ -34,8 +34,8 @@ const tell = (...notices: Notice[]) => testApp.inside((ctx) => notify(ctx, notic
 
 beforeEach(() => testApp.inside((ctx) => ctx.query(sql`delete from platform.notification`)))
 
-describe('a notice', () => {
-  test('is told once, however often it is sent, and again to somebody else', async () => {
+describe('a notification', () => {
+  test('is delivered once per key and recipient', async () => {
     const [a, b] = [randomUUID(), randomUUID()]
     expect(await tell(notice(a, 'x'), notice(b, 'x'))).toBe(2)
     expect(await tell(notice(a, 'x'), notice(a, 'y'))).toBe(1)
@@ -43,7 +43,7 @@ describe('a notice', () => {
     expect(await tell()).toBe(0)
   })
 
-  test('of a muted kind is not told', async () => {
+  test('of a muted kind is not delivered', async () => {
     const a = randomUUID()
     await testApp.inside((ctx) =>
       ctx.query(sql`insert into platform.notification_choice (account_id, muted) values (${a}, ${['meetings.notice']}::text[])`),
@@ -69,11 +69,11 @@ describe('the digest', () => {
     ['20:00:00', false],
     ['00:00:00', false],
     ['03:00:00', false],
-  ])('at %s may leave: %s', (clock, may) => {
+  ])('at %s may be sent: %s', (clock, may) => {
     expect(mayDisturb(day(clock))).toBe(may)
   })
 
-  test('waits for the day, tells everything at once, and only once a day', async () => {
+  test('is sent in daytime, once a day, with all new notifications', async () => {
     const [a, b] = [randomUUID(), randomUUID()]
     await tell(notice(a, '1'), notice(a, '2'), notice(b, '1'))
     await send(day('07:00:00'))
@@ -94,7 +94,7 @@ describe('the digest', () => {
     expect(sent.slice(2)).toEqual([{ accountId: a, titles: ['通知 3'] }])
   })
 
-  test('leaves out what was read and those who want none', async () => {
+  test('omits read notifications and users who opted out', async () => {
     const [a, b] = [randomUUID(), randomUUID()]
     await tell(notice(a, '1'), notice(b, '1'))
     await testApp.inside((ctx) => ctx.query(sql`update platform.notification set read_at = platform.now() where account_id = ${a}`))
@@ -103,7 +103,7 @@ describe('the digest', () => {
     expect(sent).toEqual([])
   })
 
-  test('that the gateway refuses for one person reaches the others, and that person the next time', async () => {
+  test('that fails for one recipient reaches the others and is retried in the next run', async () => {
     const [a, b] = [randomUUID(), randomUUID()]
     await tell(notice(a, '1'), notice(b, '1'))
     const moody: DigestGateway = {
@@ -135,7 +135,7 @@ describe('a job', () => {
     }
   }
 
-  /** Adds a job as the web side does, behind its wall. */
+  /** Adds a job with the web role, under row-level security. */
   const asWeb = (work: (ctx: Context) => Promise<void>) => transact(testApp.app.pool, work)
 
   test('runs once when its transaction was committed, and never when it was rolled back', async () => {
@@ -148,7 +148,7 @@ describe('a job', () => {
     }).catch(() => {})
     await asWeb((ctx) => addJob(ctx, 'test.note', { n: 3 }))
     const waiting = async () => (await owner.query('select from graphile_worker.jobs')).rowCount
-    // A worker that is stopped between doing a job and striking it out may leave it locked.
+    // A worker that is stopped between running a job and deleting it may leave it locked.
     await working([job], () => expect.poll(waiting).toBe(0))
     expect([done.length, new Set(done)]).toEqual([2, new Set([1, 3])])
   })
@@ -160,7 +160,7 @@ describe('a job', () => {
     await working([{ name: 'test.note', work: async (_ctx, { n }) => void done.push(n) }], () => expect.poll(() => done).toEqual([2]))
   })
 
-  test('that fails leaves nothing, is tried again, and is written down without the values', async () => {
+  test('that fails is rolled back, stays queued for a retry, and is logged without data values', async () => {
     const lines: string[] = []
     const secret = '张三丰'
     await asWeb((ctx) => addJob(ctx, 'test.fail', {}))
@@ -181,7 +181,7 @@ describe('a job', () => {
     await owner.query('select graphile_worker.complete_jobs(array(select id from graphile_worker.jobs))')
   })
 
-  test('works in portions, each in a transaction of its own', async () => {
+  test('runs each batch in its own transaction', async () => {
     const transactions: string[] = []
     const job: Job = {
       name: 'test.portions',

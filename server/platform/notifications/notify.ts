@@ -1,4 +1,4 @@
-/** Telling people: an inbox, each item once, nothing pushed by night, one digest a day, mutable (domain.md §2.4). */
+/** Notifications: a deduplicated inbox and at most one digest a day, never at night. Users can mute each kind. */
 import { randomUUID } from 'node:crypto'
 import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
@@ -8,34 +8,34 @@ import { insert, relation } from '../db/rows.ts'
 
 export interface Notice {
   accountId: string
-  /** What kind of thing it is, for muting: `module.kind`. */
+  /** The category, for muting: `module.kind`. */
   kind: string
   title: LocalizedText
   body: LocalizedText
-  /** Why this person is told, one sentence. */
+  /** One sentence on why the recipient gets this notification. */
   because: LocalizedText
   href: string
-  /** The same key is told once to the same person. */
+  /** Deduplication key, per recipient. */
   once: string
-  /** Key of earlier notices that this one takes the place of, those below it (`key:…`) too: however often something changes, one line speaks of it. */
+  /** Replaces earlier notifications with this key or its sub-keys (`key:…`), so that repeated changes leave one inbox entry. */
   insteadOf?: string
 }
 
-/** Carries the daily digest outside (Web Push, SMS). The inbox itself needs none. */
+/** Delivers the daily digest (Web Push, SMS). The inbox itself needs no gateway. */
 export interface DigestGateway {
   /** @param items what is new since the last digest, at most 20 titles */
   send(accountId: string, items: { title: LocalizedText; href: string }[], within: RunInTransaction): Promise<Sent | void>
 }
 
-/** What is written down after a digest has left. */
+/** The delivery result that is stored after a digest is sent. */
 export interface Sent {
-  /** The text message that was handed over. */
+  /** The text message that was sent. */
   message?: string
   /** Devices whose subscription the push service no longer knows. */
   gone?: readonly string[]
 }
 
-/** Quiet hours, Asia/Shanghai: nothing leaves before 08:00 or from 20:00 on. */
+/** Quiet hours, Asia/Shanghai: nothing is sent before 08:00 or from 20:00 on. */
 const firstHour = 8
 const lastHour = 20
 const day = 86_400_000
@@ -47,7 +47,7 @@ export function mayDisturb(now: Date): boolean {
   return hour >= firstHour && hour < lastHour
 }
 
-/** Puts notices into the inboxes of those who have not muted the kind; repeats change nothing. @returns how many were new */
+/** Adds notifications to inboxes unless the recipient muted the kind; idempotent. @returns how many were new */
 export async function notify(ctx: Context, notices: readonly Notice[]): Promise<number> {
   if (notices.length === 0) return 0
   await deleteNotifications(
@@ -65,7 +65,7 @@ export async function notify(ctx: Context, notices: readonly Notice[]): Promise<
   return rows.length
 }
 
-/** Takes notices under these keys, and below them, out of the inbox of these people. @param except keys that stay */
+/** Deletes these recipients' notifications with these keys or their sub-keys. @param except sub-keys to keep */
 export async function deleteNotifications(
   ctx: Context,
   old: readonly Pick<Notice, 'accountId' | 'once'>[],
@@ -77,7 +77,7 @@ export async function deleteNotifications(
     where n.account_id = old.account_id and (n.once = old.once or (starts_with(n.once, old.once || ':') and n.once <> all(${except}::text[])))`)
 }
 
-/** Puts the same notice into the inbox of each of these people. */
+/** Puts the same notification into the inbox of each of these people. */
 export function notifyAll(
   ctx: Context,
   people: Iterable<string | { accountId: string }>,
@@ -88,9 +88,8 @@ export function notifyAll(
 }
 
 /**
- * Takes back from everybody what asked them to act, under these keys: it is done, whoever did it. Such kinds are named `module.to…`, and
- * only they are found by their key.
- * @param except accounts whose turn it still is
+ * Removes the action requests with these keys from all inboxes, once any user has done the task. Applies only to kinds named `module.to…`.
+ * @param except accounts that still have to act
  */
 export async function retractNotifications(ctx: Context, once: readonly string[], except: readonly string[] = []): Promise<void> {
   if (once.length === 0) return
@@ -98,7 +97,7 @@ export async function retractNotifications(ctx: Context, once: readonly string[]
     delete from platform.notification where once = any(${once}::text[]) and kind like '%.to%' and account_id <> all(${except}::uuid[])`)
 }
 
-/** People told in one transaction, and at the same time. */
+/** Recipients per batch, and concurrent sends. */
 const mostDigests = 500
 const atOnce = 16
 
@@ -108,16 +107,16 @@ interface Digest {
   items: { title: LocalizedText; href: string }[]
 }
 
-/** How far a run of digests has come: accounts are taken in the order of their ids. */
+/** Progress of a digest run, in account id order. */
 export interface DigestCursor {
   after?: string | undefined
 }
 
 /**
- * Sends people what is new as one digest, by day only and once a day, a portion at a time. A person for whom the gateway fails is passed over
- * and tried again in the next run. A process that is killed between the gateway and the commit tells those people twice.
- * @param cursor the same object for all portions of a run; it is reset when the run ends
- * @returns people of this portion, 0 when the run has ended
+ * Sends one batch of digests, in daytime only and once a day per recipient. If the gateway fails for a recipient, the next run retries. A
+ * crash between sending and commit sends those digests twice.
+ * @param cursor the same object for all batches of a run; it is reset when the run ends
+ * @returns the number of recipients in this batch, 0 when the run has ended
  */
 export async function sendDigests(within: RunInTransaction, gateway: DigestGateway, cursor: DigestCursor = {}): Promise<number> {
   const digests = await within((ctx) => choose(ctx, cursor.after))
@@ -140,7 +139,7 @@ export async function sendDigests(within: RunInTransaction, gateway: DigestGatew
   return goesOn ? digests.length : 0
 }
 
-/** Wakes these people now, whatever the hour and beside their digest, for what cannot wait. A way that fails is not tried again. */
+/** Sends an urgent notification now, ignoring quiet hours and the daily digest. A failed channel is not retried. */
 export async function sendAtOnce(
   within: RunInTransaction,
   gateway: DigestGateway,
@@ -154,7 +153,7 @@ export async function sendAtOnce(
   await within((ctx) => writeDown(ctx, told))
 }
 
-/** Who has something new and has not been told today; nobody by night. */
+/** Recipients with new notifications and no digest yet today; none during quiet hours. */
 async function choose(ctx: Context, after: string | undefined): Promise<Digest[]> {
   if (!mayDisturb(ctx.now)) return []
   const today = new Date(Math.floor((ctx.now.getTime() + shanghai) / day) * day - shanghai)

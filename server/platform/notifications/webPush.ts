@@ -1,4 +1,4 @@
-/** Web Push (RFC 8030, 8291, 8292): wakes a browser and says only that there is something; what it is stands behind the sign-in. */
+/** Web Push (RFC 8030, 8291, 8292). A push says only that there is a notification; reading it requires signing in. */
 import webpush from 'web-push'
 import { assertNoTransaction } from '../db/transact.ts'
 import type { Pair, Secrets } from '../runtime/secrets.ts'
@@ -8,7 +8,7 @@ export interface Subscription {
   keys: { p256dh: string; auth: string }
 }
 
-/** Push services of the browsers. Nothing is posted anywhere else, whatever address a device hands in. */
+/** Allowlist of browser push services. Any other endpoint that a device submits is rejected. */
 const services = ['fcm.googleapis.com', 'updates.push.services.mozilla.com', '.push.apple.com', '.notify.windows.com']
 
 export function isPushService(endpoint: string): boolean {
@@ -18,7 +18,7 @@ export function isPushService(endpoint: string): boolean {
   )
 }
 
-/** A pair as browsers and the package take it: the bare point and the bare number. */
+/** A key pair in the format of browsers and `web-push`: the raw point and the raw scalar. */
 function vapidOf({ publicKey: { x, y }, privateKey }: Pair): { publicKey: string; privateKey: string } {
   const point = Buffer.concat([Buffer.from([4]), Buffer.from(x, 'base64url'), Buffer.from(y, 'base64url')])
   return { publicKey: point.toString('base64url'), privateKey: privateKey.export({ format: 'jwk' }).d ?? '' }
@@ -27,7 +27,7 @@ function vapidOf({ publicKey: { x, y }, privateKey }: Pair): { publicKey: string
 /** The public key that browsers subscribe with. */
 export const pushKeyOf = ({ push: [pair] }: Secrets): string => (pair === undefined ? '' : vapidOf(pair).publicKey)
 
-/** The same words for everybody: who looks over a shoulder or reads on the way learns nothing. */
+/** The same text for every user, so that onlookers and eavesdroppers learn nothing. */
 const words = {
   title: { zh: '消息提醒', en: 'Notification' },
   body: { zh: '有新的提醒，打开看看。', en: 'There is something new; open to see it.' },
@@ -35,15 +35,17 @@ const words = {
 }
 
 const milliseconds = 5000
-/** A phone that stays off gets it within a day, or the next digest. */
+/** Time to live. A phone that is off for more than a day gets the next digest instead. */
 const keptSeconds = 86_400
 
 /** Posts as `fetch` does. */
 export type Post = (url: string, init: RequestInit) => Promise<Response>
 
 /**
- * Wakes one browser. @param contact whom the push service may ask, an address of this platform
- * @returns false when the service no longer knows the subscription @throws Error when it does not take it now
+ * Sends a push to one browser.
+ * @param contact this platform's contact address for the push service
+ * @returns false when the service no longer knows the subscription
+ * @throws Error when the service rejects the push for another reason
  */
 export async function wake(secrets: Secrets, subscription: Subscription, contact: string, post: Post = fetch): Promise<boolean> {
   assertNoTransaction('a push message')
@@ -64,7 +66,7 @@ export async function wake(secrets: Secrets, subscription: Subscription, contact
     if (answer.ok) return true
     if (answer.status === 404 || answer.status === 410) return false
     status = answer.status
-    // A browser is bound to the key it subscribed with, which may be one before the present one.
+    // A browser is bound to the key it subscribed with, which may be an older key.
     if (status !== 401 && status !== 403) break
   }
   throw new Error(`the push service answered ${status}`)

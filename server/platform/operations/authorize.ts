@@ -1,4 +1,4 @@
-/** May this caller do this, and where does it act? One answer for requests and for acts that were done elsewhere and arrive later. */
+/** Authorizes a call and resolves its node. Shared by HTTP requests and by offline commands that arrive later. */
 import type { Operation } from '#contract/operation'
 import { holds, reaches } from '#contract/roles'
 import type { Account, Caller, Node } from '../db/caller.ts'
@@ -14,9 +14,9 @@ export function requireRecentAuth({ provenAt }: Account): void {
 }
 
 /**
- * Without the permission: not allowed. Outside the scope or not there: not found, so that existence is never revealed. Nothing new begins at a place
- * that has ended.
- * @returns where the call acts
+ * A missing permission gives NOT_ALLOWED. A missing or out-of-scope node gives NOT_FOUND, so that existence is never revealed. A dissolved
+ * node accepts no new records.
+ * @returns the node that the call acts on
  */
 export async function authorize(
   { access, method }: Operation,

@@ -1,18 +1,18 @@
 /**
- * What comes in at the door as text: JSON as a value, and every string in it such that a database, a paper and an Excel file can hold it. Rules about
- * characters and depth stand here and nowhere else.
+ * Parses request bodies and sanitises their strings so that the database, PDFs and Excel files can hold them. All rules about characters
+ * and nesting depth are in this file.
  */
 import { isUtf8 } from 'node:buffer'
 import { parse } from 'node:querystring'
 import { DomainError, type FieldProblem } from '../runtime/errors.ts'
 
 const mostDeep = 32
-/** Of one body; the longest list that people fill in has some thousand. */
+/** Maximum values per body. The longest real list has a few thousand. */
 const mostValues = 50_000
-/** Mistakes that are named; whoever makes more finds the others next time. */
+/** Maximum errors reported per request; the client sees the rest on its next attempt. */
 export const mostNamed = 20
 
-/** What is written down must be whole characters, and PostgreSQL keeps no null character. */
+/** Stored text must be well-formed Unicode, and PostgreSQL cannot store the null character. */
 const isKeepable = (text: string): boolean => !text.includes('\0') && text.isWellFormed()
 
 const refusedText =
@@ -21,20 +21,22 @@ const refusedName = '不认识这个字段，请删去后再发 / no such field;
 const refusedNumber = '内容太多，请分几次发送 / holds too much; send it in several parts'
 const refusedDepth = '层次太多，请减少嵌套 / nested too deeply'
 
-/** What makes one emoji of several characters: nobody sees it, but everybody sees when it is missing. */
+/** Joiners and variation selectors inside an emoji. They are invisible, but removing them breaks the emoji. */
 const joint = String.raw`(?<=[\p{Extended_Pictographic}\p{Emoji_Modifier}\ufe0f])\u200d(?=\p{Extended_Pictographic})|(?<=\p{Extended_Pictographic})\ufe0f|\ufe0f(?=\u20e3)`
 /**
- * Characters that nobody sees: a name with one in it is not found, and some break files or turn text around. Controls (but tab and line ends), marks of
- * direction, what has no width, and what is no character.
+ * Invisible characters: controls (except tab and line ends), direction marks, zero-width characters and noncharacters. They make names
+ * unsearchable, and some break files or reverse text.
  */
 const unseen = String.raw`(?![\t\n\r])[\p{Cc}\p{Default_Ignorable_Code_Point}\ufff9-\ufffb\ufffe\uffff]`
 const unseenAll = new RegExp(`(?!${joint})${unseen}`, 'gu')
 
-/** Text that was copied from Word, a chat or a terminal brings such characters along; they go without a word. A vertical tab is Word's line end. */
+/**
+ * Silently removes invisible characters, which come with text pasted from Word, chats or terminals. A vertical tab is Word's line break.
+ */
 const cleaned = (text: string): string =>
   text.search(unseenAll) === -1 ? text : text.replaceAll(String.fromCharCode(0x0b), '\n').replaceAll(unseenAll, '')
 
-/** Takes what nobody sees out of every text in a value, in place, and names each that cannot be kept, by its path. */
+/** Removes invisible characters from all strings in a value, in place. Adds the paths of unstorable values to `found`. */
 export function clean<T>(value: T, path: string, found: FieldProblem[], depth = 0, left = { values: mostValues }): T {
   if (found.length >= mostNamed) return value
   if (typeof value === 'string') {
@@ -60,7 +62,7 @@ export function clean<T>(value: T, path: string, found: FieldProblem[], depth = 
   return value
 }
 
-/** What says that it is JSON, unread: whoever may not ask has it judged by nobody. */
+/** A body declared as JSON. It stays unparsed until the caller is authorized. */
 export class JsonText {
   readonly bytes: Buffer
   constructor(bytes: Buffer) {
@@ -68,7 +70,7 @@ export class JsonText {
   }
 }
 
-/** Reads JSON. @throws DomainError NOT_JSON, or INVALID naming the fields that cannot be kept */
+/** Reads JSON. @throws DomainError NOT_JSON, or INVALID naming the fields that cannot be stored */
 export function readJson(bytes: Buffer): unknown {
   if (!isUtf8(bytes)) throw new DomainError('NOT_JSON')
   let value: unknown
@@ -80,7 +82,7 @@ export function readJson(bytes: Buffer): unknown {
   return keepable(value)
 }
 
-/** The protected header of a compact JWS or JWE, read as a body is; undefined where it cannot be. Nothing in it is verified. */
+/** Parses the protected header of a compact JWS or JWE with the rules for bodies; undefined if invalid. It verifies nothing. */
 export function findHeader(compact: string): Record<string, unknown> | undefined {
   try {
     const header = readJson(Buffer.from(compact.split('.', 1)[0] ?? '', 'base64url'))

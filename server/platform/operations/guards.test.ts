@@ -1,7 +1,6 @@
 /**
- * What the contract promises beyond role and place is kept by the platform, or the server does not start.
- *
- * Seen to fail as the platform was: `notSameAs` was read by nothing, so an operation that promised it started with an ordinary handler.
+ * The server does not start unless each access rule beyond role and scope has a guard. Otherwise an operation could declare `notSameAs` and
+ * use an ordinary handler that never enforces it.
  */
 import { expect, test } from 'vitest'
 import { operations } from '#contract'
@@ -15,7 +14,7 @@ const guards = {
 }
 
 test.each(['notSameAs', 'side', 'only'] as const)(
-  'an operation that promises `%s` does not start unless something can check it',
+  'an operation that declares `%s` fails at start-up without a matching guard',
   (promise) => {
     const other = promise === 'side' ? 'notSameAs' : 'side'
     const promising = operations.filter(({ access }) => promise in access)

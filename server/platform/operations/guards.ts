@@ -1,6 +1,6 @@
 /**
- * What a contract promises beyond a role and a place, kept here for requests and for acts that arrive later (TRUST.md): whoever had a hand in
- * something does not decide on it, from whatever account or post; and of a record that two places share, each does its own part.
+ * Access rules beyond role and scope, enforced for requests and offline commands. Two-person rule: a contributor to a record cannot decide
+ * on it, from any account or post. Shared records: each of the two nodes may take only its own side's steps.
  */
 import { type Operation, type Side, sides } from '#contract/operation'
 import type { Context } from '../db/context.ts'
@@ -8,24 +8,24 @@ import { type RawBuilder, sql } from '../db/database.ts'
 import { domainError, DomainError, type LocalizedText } from '../runtime/errors.ts'
 import { opaqueArray } from '../db/rows.ts'
 
-/** People who had a hand in something, by their accounts or by their own records (`subjectId`, `personId`). */
+/** The people who contributed to a record, by account id or by own record (`subjectId`, `personId`). */
 export interface Contributors {
   accounts?: readonly string[] | RawBuilder<unknown>
   subjects?: readonly string[] | RawBuilder<unknown>
-  /** Who may do it instead; asked only when somebody is refused. */
+  /** Says who may act instead; called only when the caller is rejected. */
   instead?: () => Promise<LocalizedText>
 }
 
 export interface Guards<C> {
-  /** For `access.notSameAs`. Locks what it reads, so that nobody lends a hand between the check and the work. */
+  /** For `access.notSameAs`. It must lock what it reads, so that no contributor is added between the check and the work. */
   hands?: (ctx: Context, call: C) => Promise<Contributors>
   /** For `access.only`: is the caller one of those named? */
   named?: (ctx: Context, call: C) => Promise<boolean>
-  /** For `access.side`: where the place that is acted for stands; nowhere, when the record is not its own. */
+  /** For `access.side`: the sides that the acting node has in the record; empty if it is not involved. */
   sides?: (ctx: Context, call: C) => Promise<readonly Side[]>
 }
 
-/** @throws Error when the contract promises something that nobody can check */
+/** @throws Error when the contract declares an access rule that has no guard */
 export function mustKeep({ id, access }: Operation, guards: Guards<never> = {}): void {
   const said = `${id} promises in its contract`
   if ('notSameAs' in access && guards.hands === undefined)
@@ -57,8 +57,9 @@ function refuseOthers(wanted: Side | 'EITHER', standing: readonly Side[]): void 
 }
 
 /**
- * SQL: does the account `a` belong to one of them? Two accounts with the same record are one person, and so are two of the same name where only one has a
- * record: a post may have been given to a number that is not in the file. Accounts that never held a post call themselves what they like.
+ * SQL: does account `a` belong to a contributor? Two accounts with the same record are one person. So are two with the same name if only
+ * one has a record, since a post may be granted to a phone number that is not on file. Accounts that never held a post choose their own
+ * names, so those names are ignored.
  */
 export function isOneOf(hands: Contributors): RawBuilder<boolean> {
   const [accounts, subjects] = [hands.accounts, hands.subjects].map((ids = []) =>

@@ -1,4 +1,4 @@
-/** How a module answers an operation: a handler beside the operation it serves. */
+/** Functions that bind a module's handlers to operations. */
 import type { BodyOf, Operation, ParamsOf, QueryOf, ReturnsOf } from '#contract/operation'
 import { type Guards, keep, mustKeep } from './guards.ts'
 import type { Caller, Node } from '../db/caller.ts'
@@ -9,13 +9,13 @@ import type { FileOnDisk } from './ranges.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import { rateLimit, assertWithinRateLimit } from '../load/rateLimit.ts'
 
-/** Things an answer may carry beside its JSON; sent only when the transaction is committed. */
+/** Response content besides JSON; sent only after commit. */
 export interface ResponseExtras {
   /** Sets a cookie for `seconds`; 0 removes it. Always HttpOnly, SameSite=Strict. */
   cookie(name: string, value: string, seconds: number): void
-  /** Answers with bytes instead of JSON. @param name under which they are kept; any characters (RFC 6266) */
+  /** Responds with bytes instead of JSON. @param name the download name; any characters (RFC 6266) */
   bytes(content: Buffer, mediaType: string, name?: string): void
-  /** Answers with a stored file, or with the part of it that `Range` asks for. */
+  /** Responds with a stored file, or with the part of it that `Range` asks for. */
   kept(file: FileOnDisk, name?: string): void
 }
 
@@ -28,42 +28,42 @@ export interface Call<O> {
   caller: Caller
   /** The caller's network, an IPv4 address or the first half of an IPv6 one, for throttling only; never stored in clear. */
   network: string
-  /** The device that calls, and whose numbers it has proved before. */
+  /** The calling device, and the phone numbers that have signed in on it. */
   device: KnownDevice
-  /** Scheme and host of this platform as it is configured, never as a request says: it is signed and printed. */
+  /** The configured scheme and host. It is never taken from the request, because it is signed and printed. */
   origin: string
   answer: ResponseExtras
 }
 
-/** A stream of server-sent events to one follower. */
+/** A stream of server-sent events to one subscriber. */
 export interface Channel {
-  /** Sends one event; `id` comes back as `lastId` when the follower reconnects. */
+  /** Sends one event; `id` comes back as `lastId` when the subscriber reconnects. */
   send(id: string, event: string, data: unknown): void
   lastId: string | null
-  /** Ends the stream; the follower comes back with `lastId` and is identified and authorised afresh. */
+  /** Ends the stream; the subscriber reconnects with `lastId` and is authenticated and authorized again. */
   close(): void
-  /** Fires when the follower has gone. */
+  /** Fires when the subscriber disconnects. */
   closed: AbortSignal
 }
 
-/** How many calls of one operation are worked on at a time; the next `mostWaiting` wait without holding a connection. */
+/** Concurrency limit of one operation. Up to `mostWaiting` more calls wait without holding a connection. */
 export interface Limit {
   atOnce: number
   mostWaiting: number
-  /** For what a phone sends again or can do without: it gives way to everybody else (`LowPriorityScheduler`). */
+  /** Runs at low priority (`LowPriorityScheduler`). For requests that a phone retries or can do without. */
   givesWay?: { restPerWork: number }
 }
 
-/** The answer of an operation that has nothing to say, once the work is done. */
+/** Awaits the work and returns the response of an operation that has no result. */
 export async function done(work: Promise<unknown>): Promise<{ done: true }> {
   await work
   return { done: true }
 }
 
-/** One transaction, with the caller's scope and own records. The work may run again when another transaction came between. */
+/** Runs one transaction with the caller's scope and own records. The work may be retried after a conflict. */
 export type RunInTransaction = <T>(work: (ctx: Context) => Promise<T>) => Promise<T>
 
-/** Writes a refusal in the form of a standard (`Operation.refuses`). @param path as it was asked, without the query */
+/** Formats an error as an external standard requires (`Operation.refuses`). @param path the request path without the query */
 export type Refusal = (error: DomainError, language: 'zh' | 'en', path: string) => { status: number; mediaType: string; text: string }
 
 export type RouteHandler = Work & { refusal?: Refusal }
@@ -75,8 +75,8 @@ type Work =
   | { kind: 'stream'; operation: Operation; work: (call: Call<Operation>, channel: Channel) => void }
 
 /**
- * Answers an operation, one transaction a call. The work may run again when another transaction came between.
- * @param limit for large questions, so that they never take the connections of everything else
+ * Handles an operation with one transaction per call. The work may be retried after a conflict.
+ * @param limit for expensive queries, so that they cannot take all connections
  */
 export function handle<O extends Operation>(
   operation: O,
@@ -88,8 +88,8 @@ export function handle<O extends Operation>(
 }
 
 /**
- * Answers an operation that has slow work in it (a password, a picture, a paper): transactions are opened by `within` where they are needed, and
- * the slow work stands between them, holding no connection.
+ * Handles an operation with slow work (password hashing, images, documents). Open transactions with `within` where needed, and do the slow
+ * work between them without holding a connection.
  * @param guards see `handleGuarded`
  */
 export function handleInSteps<O extends Operation>(
@@ -99,7 +99,7 @@ export function handleInSteps<O extends Operation>(
   guards: Guards<Call<O>> = {},
 ): RouteHandler {
   mustKeep(operation, guards)
-  // Each transaction begins with the check: what it asks may have changed while the slow work went on.
+  // Check the guards in every transaction: their data may have changed during the slow work.
   const guarded = (call: Call<O>, within: RunInTransaction) =>
     work(call, (part) =>
       within(async (ctx) => {
@@ -111,9 +111,9 @@ export function handleInSteps<O extends Operation>(
 }
 
 /**
- * Answers an operation whose contract promises more than a role and a place: another person, or one side of a shared record.
- * @param guards what the platform needs to know to keep that
- * @throws Error when it does not say all of it
+ * Handles an operation with access rules beyond role and scope: the two-person rule, or one side of a shared record.
+ * @param guards load the data that the platform needs to enforce those rules
+ * @throws Error when a required guard is missing
  */
 export function handleGuarded<O extends Operation>(
   operation: O,
@@ -133,14 +133,14 @@ const wrongSecret = {
   en: 'The number or the code is not right; compare them with the receipt.',
 }
 
-/** Wrong secrets in an hour: for one record from one network, and of one network in all, which many people may share. */
+/** Wrong secrets allowed per hour: per record and network, and per network in total, which many people may share. */
 const wrongSecrets = { record: 20, network: 600 }
 
 /**
- * Answers an operation whose caller holds the secret of one record (`access.secret`); the work sees this record and nothing else, and
- * is done as nobody, whoever is signed in on that device.
- * @param find the record of this address, if the secret is its own
- * @throws DomainError NOT_FOUND in the same words for a record that is not there and for a wrong secret, TOO_MANY_ATTEMPTS
+ * Handles an operation authorized by one record's secret (`access.secret`). The work sees only that record and runs anonymously, even if a
+ * user is signed in on the device.
+ * @param find returns the id of the record in the URL if the secret matches
+ * @throws DomainError NOT_FOUND, identical for a missing record and a wrong secret; TOO_MANY_ATTEMPTS
  */
 export function handleWithSecret<O extends Operation>(
   operation: O,
@@ -149,7 +149,7 @@ export function handleWithSecret<O extends Operation>(
   work: (ctx: Context, call: Call<O>) => Promise<ReturnsOf<O>>,
 ): RouteHandler {
   return handle(operation, async (ctx, call) => {
-    // The first part of the address names the record; the rest is up to whoever asks.
+    // Only the first path parameter identifies the record; the caller could vary the others freely.
     const about = `${call.network} ${String(Object.values(call.params as object)[0])}`
     const tries = [
       ['secret', secrets.passing('record', about), wrongSecrets.record, 3600],
@@ -166,8 +166,8 @@ export function handleWithSecret<O extends Operation>(
 }
 
 /**
- * Answers an operation in groups: calls that arrive together commit together, and each still gets its own answer.
- * @param most calls in one group at most
+ * Handles an operation with group commit: concurrent calls share a transaction, and each gets its own response.
+ * @param most maximum calls per batch
  */
 export function handleInBatches<O extends Operation>(
   operation: O,
@@ -178,7 +178,7 @@ export function handleInBatches<O extends Operation>(
   return { kind: 'batch', operation, most, work: work }
 }
 
-/** Answers with a stream of server-sent events. */
+/** Responds with a stream of server-sent events. */
 export function handleStream<O extends Operation>(operation: O, work: (call: Call<O>, channel: Channel) => void): RouteHandler {
   mustKeep(operation)
   return { kind: 'stream', operation, work: work }

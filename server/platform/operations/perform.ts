@@ -1,6 +1,6 @@
 /**
- * Does an operation inside a transaction that is already open, the same way a request goes: validate the address → authorize →
- * validate the body → do. For what was done without a network and arrives later: its receipt is written in the same transaction.
+ * Runs an operation inside an open transaction, with the steps of a request: validate the URL → authorize → validate the body → handle.
+ * Used for offline commands, whose receipt is written in the same transaction.
  */
 import type { Operation } from '#contract/operation'
 import { authorize } from './authorize.ts'
@@ -15,11 +15,11 @@ export interface Asked {
   params?: Record<string, string>
   query?: Record<string, unknown>
   body?: unknown
-  /** Of whoever asks, by which wrong tries are counted. */
+  /** The caller's network, for rate-limiting failed attempts. */
   network?: string
 }
 
-/** @throws DomainError when it is refused; what it wrote is undone, and `ctx` may go on */
+/** @throws DomainError when rejected; the operation's writes are rolled back and `ctx` stays usable */
 export type Perform = (ctx: Context, operation: Operation, caller: Caller, asked: Asked) => Promise<unknown>
 
 const onlyJson = (): never => {
@@ -28,14 +28,15 @@ const onlyJson = (): never => {
 const bare = { cookie: onlyJson, bytes: onlyJson, kept: onlyJson } as ResponseExtras
 
 /**
- * Calls of one operation that is answered in groups, in a transaction that names all of their callers: it refuses without having written,
- * so nothing need be undone. @returns an answer or a refusal for each, in order
+ * Runs calls of one batch operation, in a transaction whose `selves` lists all their callers. The handler rejects a call before writing, so
+ * no rollback is needed.
+ * @returns a result or an error per call, in order
  */
 export type PerformTogether = (ctx: Context, operation: Operation, asked: readonly (Asked & { caller: Caller })[]) => Promise<unknown[]>
 
 /**
- * @param handled asked for late, since the modules that handle are also the ones that perform
- * @param checkAnswers check every answer against its schema (tests)
+ * @param handled evaluated lazily, because the handlers themselves depend on `perform`
+ * @param checkAnswers validate every response against its schema (tests)
  */
 export function performer(
   hierarchy: Hierarchy,
@@ -82,7 +83,7 @@ export function performer(
   }
 }
 
-/** @throws anything that is not a refusal */
+/** @throws anything that is not a DomainError */
 function refusal(error: unknown): DomainError {
   if (error instanceof DomainError) return error
   throw error

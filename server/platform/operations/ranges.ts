@@ -1,20 +1,20 @@
 /**
- * Stored files as answers: whole, or the part asked for, so that a download that was cut off goes on where it stopped (RFC 9110, 14).
- * One range only; whoever asks for several, or for a file that has changed since, is given it whole.
+ * Serves stored files with range support, so that interrupted downloads can resume (RFC 9110, 14). A request for several ranges, or for a
+ * file that has changed, gets the whole file.
  */
 import { createReadStream } from 'node:fs'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 
-/** A file on disk that never changes: its name is what it holds. */
+/** An immutable, content-addressed file on disk. */
 export interface FileOnDisk {
   path: string
   bytes: number
   mediaType: string
-  /** Says what it holds, for `ETag`. */
+  /** The content hash, used as `ETag`. */
   sha256: string
 }
 
-/** The first and last byte asked for; `whole` when the header asks for none that is understood, `none` when it lies outside. */
+/** The first and last requested byte; `whole` for a missing or unsupported header, `none` for a range outside the file. */
 export function rangeOf(header: string | undefined, bytes: number): { first: number; last: number } | 'whole' | 'none' {
   const match = /^bytes=(\d*)-(\d*)$/.exec(header?.trim() ?? '')
   const [, from = '', until = ''] = match ?? []

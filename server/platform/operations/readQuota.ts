@@ -1,6 +1,6 @@
 /**
- * Reading what is on record about people. Whoever does it for an office is on record too, and reads no more in a day than a person needs: more is
- * an export, which takes two (TRUST.md, per-purpose quotas).
+ * Reads of personal records by officers are audited and have a daily quota. Reading more requires an export, which needs two-person
+ * approval.
  */
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { isOffice } from '#contract/roles'
@@ -9,7 +9,7 @@ import { DomainError } from '../runtime/errors.ts'
 import { type Call, handle, type RouteHandler } from './handle.ts'
 import { hashOf } from '../runtime/hash.ts'
 
-/** People, counted once for each page they stand on. */
+/** People per day, counted once for each page on which they appear. */
 const mostADay = 5000
 
 const enough = () =>
@@ -24,14 +24,14 @@ const enough = () =>
 const [hours, day] = [3_600_000, 86_400_000]
 /** The day in Asia/Shanghai, as a number. */
 let today = 0
-/** What each account has taken today: counted in this process, so that reading does not wait for it. */
+/** Today's usage per account. Counted in this process, so that reads need no extra query. */
 let taken = new Map<string, { sum: number; whats: Set<string> }>()
 
 /**
- * May this account read or take away these rows too, today (Asia/Shanghai)? Then they count. The same again is no more than it was.
- * @param kind what is counted apart from the rest
- * @param what what was asked for
- * @param most rows in a day
+ * Counts these rows against the account's daily quota (Asia/Shanghai); false if they do not fit. Repeating a request is free.
+ * @param kind the quota's name
+ * @param what identifies the request
+ * @param most rows per day
  */
 export function isWithinDay(ctx: Context, kind: string, what: unknown, rows: number, most: number): boolean {
   const now = Math.floor((ctx.now.getTime() + 8 * hours) / day)
@@ -47,7 +47,7 @@ export function isWithinDay(ctx: Context, kind: string, what: unknown, rows: num
   return true
 }
 
-/** @throws DomainError TOO_MANY_ATTEMPTS, which is on record */
+/** @throws DomainError TOO_MANY_ATTEMPTS, which is audited */
 function refuseTooMany(ctx: Context, { id }: Operation, { node, params, query }: Call<Operation>, people: number): void {
   if (isWithinDay(ctx, 'read', [id, params, query], people, mostADay)) return
   ctx.writeDespiteRollback((again) => again.audit({ operation: id, county: node.county, subjectId: node.id, rows: 0 }))
@@ -55,9 +55,9 @@ function refuseTooMany(ctx: Context, { id }: Operation, { node, params, query }:
 }
 
 /**
- * Answers an operation that reads people's records, as `handle` does, and audits it. What people read without an office is no business of an auditor.
- * @param demo everybody is one of the same dozen people, so nobody's day is counted
- * @param peopleIn how many people an answer tells of; default: its `items`, or one; none: nothing to audit
+ * Like `handle`, for an operation that reads personal records. Only reads in an officer post are audited.
+ * @param demo disables the quota, because all visitors share a dozen accounts
+ * @param peopleIn counts the people in a response; default: its `items`, or one. Return undefined to skip the audit.
  */
 export function handleReading<O extends Operation>(
   operation: O,

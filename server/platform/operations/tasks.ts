@@ -1,4 +1,4 @@
-/** What waits for somebody, in all their posts: each module says it from its own record, in the walls of the post it is done in. */
+/** A user's pending tasks in all their posts. Each module derives them from its records, under that post's row-level security. */
 import type { Context } from '../db/context.ts'
 import type { LocalizedText } from '../runtime/errors.ts'
 import type { Secrets } from '../runtime/secrets.ts'
@@ -9,9 +9,9 @@ export interface Task {
   kind: string
   title: LocalizedText
   note: LocalizedText
-  /** The word on the button. */
+  /** The button label. */
   act: LocalizedText
-  /** Where it is done; null when there is only a piece of paper. */
+  /** The page for the task; null when it is done on paper only. */
   href: string | null
   postId: string | null
   /** YYYY-MM-DD. */
@@ -19,11 +19,11 @@ export interface Task {
   due: string | null
   /** 14:05, where minutes were given. */
   time?: string
-  /** How grave it is, where it is grave. */
+  /** Severity label, for severe tasks only. */
   grave?: LocalizedText
 }
 
-/** Tasks in the post of the context, or without one those of the person. */
+/** Tasks of the context's post, or personal tasks when it has no post. */
 export type TasksOf = (ctx: Context, keys: { secrets: Secrets }) => Promise<Task[]>
 
 /** Names in a sentence: the first two, and how many there are in all. @param count where not all names are known */
@@ -36,7 +36,7 @@ export function fewNames(names: readonly string[], count = names.length): Locali
 
 const placeOf = ({ grave, due, time }: Task): string => `${grave === undefined ? 1 : 0} ${due ?? '9'} ${time ?? '9'}`
 
-/** What is grave stands first, then the first due. What two posts of somebody may do stands once. */
+/** Lists severe tasks first, then by due date. A task that belongs to two of the user's posts appears once. */
 export async function tasksOfAll(ctx: Context, sources: readonly TasksOf[], keys: { secrets: Secrets }): Promise<Task[]> {
   const { caller } = ctx
   const found: Task[] = []

@@ -1,4 +1,4 @@
-/** Judges what was sent by the operation's schemas; every mistake names its field and says what to do. */
+/** Validates requests against the operation's schemas. Each error names its field and says how to fix it. */
 import { z } from 'zod'
 import { en, zhCN } from 'zod/locales'
 import type { Operation } from '#contract/operation'
@@ -74,7 +74,7 @@ const bytesWanted = {
   en: 'Send the content of the file itself as the body, as application/octet-stream.',
 }
 
-/** In tests: the answer holds what its schema promises and nothing more. @throws Error */
+/** For tests: checks that the response matches its schema and has no extra fields. @throws Error */
 export function validateResponse(operation: Operation, answer: unknown): void {
   const promised: unknown = operation.returns.parse(answer)
   const surplus = beyond(JSON.parse(JSON.stringify(answer ?? null)), promised, operation.id)

@@ -1,6 +1,6 @@
 /**
- * One clock for Node, SQL, what columns are given by themselves, and jobs. Seen to fail: with `now()` left in a migration's default, and with a
- * transaction that does not tell PostgreSQL.
+ * Node, SQL, column defaults and jobs share one clock. These tests fail if a column default uses real time, or if a transaction does not
+ * pass the clock's offset to PostgreSQL.
  */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { type TestApp, createTestApp } from '#test-app'
@@ -15,7 +15,7 @@ afterAll(() => testApp.close())
 
 const leapDay = new Date('2028-02-29T00:30:00+08:00')
 
-/** What everybody says the time is. */
+/** The current time according to each source. */
 const told = () =>
   testApp.inside(async (ctx) => {
     const said = await ctx.get(sql<{ now: string; moment: string; today: string }>`
@@ -27,7 +27,7 @@ const told = () =>
     return { ...said, made, given, ctx: ctx.now.toISOString(), node: new Date().toISOString(), called: new Date(Date.now()).toISOString() }
   })
 
-test('set to a leap day, everybody is there', async () => {
+test('Node, SQL and column defaults all follow a clock set to a leap day', async () => {
   setClock(leapDay)
   const { today, ...moments } = await told()
   expect(today, 'the day is that of Shanghai, a day ahead of UTC').toBe('2028-02-29')
@@ -39,7 +39,7 @@ test('set to a leap day, everybody is there', async () => {
   expect(new Date(0)).toBeInstanceOf(Date)
 })
 
-test('no column is given the time by another clock', async () => {
+test('no column default bypasses the platform clock', async () => {
   const others = await testApp.inside((ctx) =>
     ctx.query(sql<{ name: string }>`
       select table_schema || '.' || table_name || '.' || column_name as name from information_schema.columns
@@ -49,7 +49,7 @@ test('no column is given the time by another clock', async () => {
   expect(others).toEqual([])
 })
 
-test('while months pass, what runs by itself runs at its hour', async () => {
+test('cron jobs run at their scheduled times while the clock advances by months', async () => {
   const hours: string[] = []
   const jobs = [{ name: 'a.b', cron: '5 0,4 1 * *', work: async () => void hours.push(new Date().toISOString().slice(0, 16)) }]
   setClock('2026-12-31T23:50:00+08:00')

@@ -1,14 +1,14 @@
 /**
- * The house's one clock. It shows the real time until a test, or the setting `CLOCK`, sets it; then it runs on from there.
+ * The app's clock. It shows real time until a test or the `CLOCK` setting moves it, and keeps running from there.
  *
- * Node: `Date` itself is ahead, so that code, packages and tests agree. SQL: `platform.now()` and `platform.today()` are ahead by `app.clock`,
- * which each transaction sets (../db/context.ts). Cron: follows `Date`. A browser is told by whoever opens it (`dateAhead`).
+ * Node: `Date` itself is shifted, so code, packages and tests agree. SQL: `platform.now()` and `platform.today()` add `app.clock`, which
+ * each transaction sets (../db/transact.ts). Cron follows `Date`. Code that opens a browser injects `dateAhead`.
  */
 
 const realDate = globalThis.Date
 let ahead = 0
 
-/** A `Date` that is ahead of `real`; moments that are written out stay what they are. Stands alone, so that a browser can be given its text. */
+/** A `Date` whose current time is ahead of `real`; explicit dates are unchanged. Self-contained, so its source can run in a browser. */
 export const dateAhead = (real: DateConstructor, milliseconds: () => number): DateConstructor =>
   new Proxy(real, {
     construct: (target, given: [], newTarget) =>
@@ -17,12 +17,12 @@ export const dateAhead = (real: DateConstructor, milliseconds: () => number): Da
     get: (target, name) => (name === 'now' ? () => target.now() + milliseconds() : (Reflect.get(target, name) as unknown)),
   })
 
-/** How far the house is ahead of the real time, in milliseconds. */
+/** How far the app's clock is ahead of the real time, in milliseconds. */
 export const clockAhead = (): number => ahead
 
 /**
  * Sets the clock, or with `undefined` back to the real time.
- * @param to a moment with its offset, `2028-02-29T23:50:00+08:00`, or seconds ahead of the real time, `+86400`
+ * @param to a timestamp with its offset, `2028-02-29T23:50:00+08:00`, or seconds ahead of the real time, `+86400`
  * @throws Error when it is neither
  */
 export function setClock(to: string | Date | undefined): void {

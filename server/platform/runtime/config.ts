@@ -1,4 +1,4 @@
-/** Configuration: read from the environment, validated at start, with a sentence for each mistake. */
+/** Configuration: read from the environment, validated at start, with a message for each error. */
 import { existsSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -78,7 +78,7 @@ const Environment = z.object({
   EXCHANGE_OUT: z.string().min(1).optional(),
   WEB_DIST: z.string().min(1).optional(),
   LOG_LEVEL: z.enum(['fatal', 'error', 'warn', 'info', 'debug', 'silent']).default('info'),
-  // A word that is nearly right must not open what production closes.
+  // A misspelled value must not disable the production safeguards.
   NODE_ENV: z.enum(['production', 'development', 'test'], 'must be production, development or test').optional(),
   CLOCK: z
     .string()
@@ -95,34 +95,34 @@ export interface Config {
   port: number
   host: string
   dataDir: string
-  /** In the machine's memory, for what must never lie on a disk; a temporary folder on systems without such a place. */
+  /** An in-memory folder for data that must never be written to disk; the temporary folder on systems that have none. */
   memoryDir: string
   /** Undefined: PostgreSQL is started under `dataDir`. */
   databaseUrl: string | undefined
   role: 'web' | 'worker' | 'all'
-  /** Was the demo asked for, or asked to stay away? What is in the database decides (server/demo.ts). */
+  /** Whether `DEMO` turns the demo on or off. The database's content takes precedence (server/demo.ts). */
   demo: boolean | undefined
   keyFile: string | undefined
   /** The origin people use; unsafe requests from another are refused. Undefined: this machine only. */
   publicUrl: string | undefined
-  /** Proxies in front: only they are believed when they say for whom they ask. */
+  /** Reverse proxies whose forwarded client address is trusted. */
   proxies: readonly string[]
-  /** Opens the metrics; undefined: they are closed. */
+  /** Bearer token for `/metrics`; undefined disables the endpoint. */
   metricsToken: string | undefined
-  /** Where text messages are handed over; needed outside the demo. */
+  /** The operator's own SMS gateway; used while no provider is set on the console. */
   smsUrl: string | undefined
   /** Scheme, host and port of each server that webhooks may go to. */
   webhookOrigins: readonly string[]
-  /** Where the audit is witnessed, and by which key that one is known; undefined: a witness is started beside the platform. */
+  /** URL and public key of the audit witness; undefined: a local witness is started with the platform. */
   witness: { url: string; publicKey: string } | undefined
-  /** Which engine carries video rooms, and how pages reach it. */
+  /** The video engine, and how browsers reach it. */
   video: VideoSettings
-  /** Where packages of the other zone arrive by themselves, and where those for it are put. */
+  /** Folders for packages that arrive automatically from the other zone, and for packages sent to it. */
   exchangeFolders: { inward?: string | undefined; outward?: string | undefined }
-  /** Pages built elsewhere; undefined: they are built at the start. */
+  /** Folder of prebuilt front ends; undefined: they are built at start-up. */
   webDist: string | undefined
   logLevel: string
-  /** What time the house believes it is (clock.ts); for tests and demonstrations, refused in production. */
+  /** Overrides the app's time (clock.ts) for tests and demos; rejected in production. */
   clock: string | undefined
   production: boolean
 }
@@ -133,7 +133,7 @@ const isLocal = (host: string): boolean => ['localhost', '::1'].includes(host) |
 export const dataDirOf = ({ DATA_DIR, ZONE }: Record<string, string | undefined>): string =>
   DATA_DIR || (ZONE === 'intranet' ? '.data-intranet' : '.data')
 
-/** Where `npm run setup` creates the key file unless KEY_FILE names a place. */
+/** Where `npm run setup` creates the key file unless KEY_FILE names a path. */
 export const defaultKeyFile = (dataDir: string): string => join(dataDir, 'production-keys.json')
 
 /** The key file of a real installation: KEY_FILE, or the default one if it exists. Undefined means development keys. */
@@ -142,12 +142,12 @@ export function findKeyFile(environment: Record<string, string | undefined>): st
   return environment['KEY_FILE'] || (existsSync(created) ? created : undefined)
 }
 
-/** By these the platform would call other machines, with people's numbers, records or voices. */
+/** Settings that make the platform send phone numbers, records or audio to other machines. */
 const waysOut = ['SMS_URL', 'WEBHOOK_ORIGINS', 'JANUS_URL', 'TURN_URLS'] as const
 
 /** Reads the configuration. @throws Error naming each variable that is wrong and what it must be. */
 export function readConfig(environment: Record<string, string | undefined>): Config {
-  // A variable set to nothing is not set: `PORT= npm start`.
+  // An empty variable counts as unset: `PORT= npm start`.
   const given = Object.fromEntries(Object.entries(environment).filter(([, value]) => value !== ''))
   const parsed = Environment.safeParse(given)
   if (!parsed.success) {

@@ -1,14 +1,14 @@
-/** What can go wrong, as codes with a sentence a person can act on; presented as RFC 9457 problem+json. */
+/** Error codes with messages that the user can act on, sent as RFC 9457 problem+json. */
 
 export interface LocalizedText {
   zh: string
   en: string
 }
 
-/** A field that is wrong: a JSON path such as `body.plannedStart` and what to do about it. */
+/** An invalid field: a JSON path such as `body.plannedStart` and what to do about it. */
 export interface FieldProblem {
   path: string
-  /** Both languages, as a sentence or written `中文 / English`. */
+  /** Both languages, as `LocalizedText` or written `中文 / English`. */
   message: LocalizedText | string
 }
 
@@ -19,10 +19,10 @@ export function inLanguage(message: LocalizedText | string, language: 'zh' | 'en
   return language === 'zh' ? zh : en
 }
 
-/** The reader's language by `Accept-Language`: the one of zh and en that is wanted more, Chinese when neither is named. */
+/** Chooses zh or en by their weights in `Accept-Language`; Chinese when neither is listed. */
 export function preferredLanguage(header: string | undefined): 'zh' | 'en' {
   let best: { language: 'zh' | 'en'; weight: number } = { language: 'zh', weight: 0 }
-  // Whoever writes more than that is no browser, and a long one would take a second to read.
+  // Browsers send short headers, and a very long one would take a second to parse.
   for (const part of (header ?? '').slice(0, 200).toLowerCase().split(',')) {
     const [tag = '', ...parameters] = part.split(';').map((piece) => piece.trim())
     const language = /^(zh|en)(-|$)/.exec(tag)?.[1]
@@ -105,7 +105,7 @@ const known = {
   SIGN_IN_REFUSED: [401, '手机号、验证码或密码不对，请核对后重试。', 'The number, code or password is not right.'],
 } as const satisfies Record<string, readonly [number, string, string]>
 
-/** An error a person can act on. `code` is stable; modules add their own sentences through `sentence`. */
+/** An error a person can act on. `code` is stable; modules add their own messages through `sentence`. */
 export class DomainError extends Error {
   readonly code: string
   readonly status: number
@@ -113,7 +113,7 @@ export class DomainError extends Error {
   readonly fields: FieldProblem[]
   /** Seconds after which a retry makes sense. */
   readonly retryAfter: number | undefined
-  /** The transaction is committed all the same: a refused sign-in still counts as an attempt. */
+  /** Commit despite the error: a rejected sign-in still counts as an attempt. */
   readonly keepsWrites: boolean
 
   constructor(
@@ -131,23 +131,23 @@ export class DomainError extends Error {
   }
 }
 
-/** What cannot be done as things stand, with a sentence that says why and what to do instead. */
+/** An error for an action that the current state does not allow. The message says why, and what to do instead. */
 export const domainError = (code: string, zh: string, en: string): DomainError => new DomainError(code, { sentence: { zh, en } })
 
-/** A field that is wrong, named, in both languages. */
+/** A validation error for one field, in both languages. */
 export const validationError = (code: string, path: string, zh: string, en: string): DomainError =>
   new DomainError(code, { status: 400, sentence: { zh, en }, fields: [{ path, message: `${zh} / ${en}` }] })
 
-/** Refuses what does not fit; does nothing when all fits. @param field of the body at which it is said, where it has another name */
+/** Throws a validation error if there is a violation. @param field the body field to report, if its name differs */
 export function assertNoViolation(amiss: { code: string; field: string; sentence: LocalizedText } | undefined, field = amiss?.field): void {
   if (amiss !== undefined) throw validationError(amiss.code, `body.${field}`, amiss.sentence.zh, amiss.sentence.en)
 }
 
-/** Of a list: the mark of the page is none that was given. */
+/** The error for a malformed pagination cursor. */
 export const invalidCursor = (): DomainError =>
   validationError('INVALID', 'query.cursor', '翻页标记无效，请从第一页开始。', 'Start from the first page.')
 
-/** The body of a problem+json answer in the reader's language. */
+/** The body of a problem+json response in the reader's language. */
 export function problem(error: DomainError, language: 'zh' | 'en', instance: string) {
   return {
     type: `urn:yigongli:problem:${error.code}`,

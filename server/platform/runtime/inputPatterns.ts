@@ -1,11 +1,11 @@
-/** Parts of a text from outside that PostgreSQL would refuse to read, and a refusal of its own is told as a fault of ours. */
+/** Checks for input that PostgreSQL could not parse. Its error would otherwise be reported as a server fault. */
 import { z } from 'zod'
 
 const day = z.iso.date()
 
-/** Is it an id as PostgreSQL writes one? */
+/** Is it a UUID in PostgreSQL's output format? */
 export const isId = (text: string | undefined): text is string =>
   text !== undefined && /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(text)
 
-/** Is it a day that there is, `YYYY-MM-DD`, from the year 1? */
+/** Is it a valid date, `YYYY-MM-DD`, from the year 1? */
 export const isDay = (text: string | undefined): text is string => text !== undefined && text >= '0001' && day.safeParse(text).success

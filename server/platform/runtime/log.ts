@@ -5,7 +5,7 @@ interface Fault {
   name: string
   message?: string
   code?: string
-  /** Where in the schema, when PostgreSQL says so. */
+  /** The schema location, when PostgreSQL reports it. */
   constraint?: string
   table?: string
   column?: string
@@ -13,7 +13,7 @@ interface Fault {
   stack: string
 }
 
-/** What is safe to write down of an error. */
+/** The parts of an error that are safe to log. */
 function faultOf(error: unknown): Fault {
   if (!(error instanceof Error)) return { name: typeof error, stack: '' }
   const extra = error as { code?: unknown; severity?: unknown; constraint?: unknown; table?: unknown; column?: unknown; routine?: unknown }
@@ -31,7 +31,7 @@ function faultOf(error: unknown): Fault {
   }
 }
 
-/** One line of what is safe to say of an error. */
+/** A one-line summary of an error that is safe to log. */
 export function summaryOf(error: unknown): string {
   const { name, code, constraint, message } = faultOf(error)
   return [name, code, constraint, message].filter((part) => part !== undefined).join(' ')

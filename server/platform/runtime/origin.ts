@@ -1,6 +1,6 @@
 /**
- * Scheme and host of this platform. It is signed into passes, printed on papers and decides which pages may write, so it comes from the
- * configuration; without one it is this machine alone, at the port where it listens.
+ * The platform's scheme and host. It is signed into passes, printed on documents and decides which pages may write, so it comes from the
+ * configuration. Default: localhost with the listening port.
  */
 import type { FastifyInstance } from 'fastify'
 
@@ -30,8 +30,8 @@ export class Origin {
   }
 
   /**
-   * Is this a page of ours? On this machine it may be called by any of its names, and a port may be passed on to ours: then it is the one that was asked.
-   * @param host the `Host` header of the request
+   * Is this the platform's own origin? Without a public URL, any loopback name and forwarded port is accepted if it matches `host`.
+   * @param host the request's `Host` header
    */
   includes(origin: string, host: string): boolean {
     if (this.#publicUrl !== undefined) return origin === this.#publicUrl

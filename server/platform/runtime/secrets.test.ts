@@ -1,4 +1,4 @@
-/** Keys: what is sealed opens under whichever key sealed it, what was altered does not, and a bad key file says so without quoting it. */
+/** Keys: data decrypts after rotation, altered data is rejected, and errors never quote the key file. */
 import { createHmac, createPublicKey, generateKeyPairSync, sign, verify } from 'node:crypto'
 import { mkdtempSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -7,11 +7,11 @@ import { describe, expect, test } from 'vitest'
 import { type KeyFile, newKey, newKeys, type Purpose, purposes, readSecrets, Secrets } from '#platform'
 
 const file = newKeys()
-/** The same with a second key for one purpose. */
+/** The key file with a second key for one purpose. */
 const changed = (purpose: Purpose): KeyFile => ({ ...file, [purpose]: { ...file[purpose], '2': newKey() } })
 const folder = () => mkdtempSync(join(tmpdir(), 'yigongli-keys-'))
 
-/** What is said when it throws. */
+/** The message of the error that `work` throws. */
 function message(work: () => unknown): string {
   try {
     work()
@@ -21,8 +21,8 @@ function message(work: () => unknown): string {
   }
 }
 
-describe('sealing', () => {
-  test('hides the text, differently each time, and opens it again', () => {
+describe('encryption', () => {
+  test('gives a different ciphertext each time and decrypts to the original', () => {
     const secrets = new Secrets(file)
     const [a, b] = [secrets.seal('530000190001010002'), secrets.seal('530000190001010002')]
     expect(a.equals(b)).toBe(false)
@@ -32,7 +32,7 @@ describe('sealing', () => {
     expect(secrets.open(secrets.seal(''))).toBe('')
   })
 
-  test('goes on under a new key while the old one still opens', () => {
+  test('uses the new key after rotation and still decrypts old data', () => {
     const before = new Secrets(file).seal('old')
     const rotated = new Secrets(changed('seal'))
     const after = rotated.seal('new')
@@ -43,7 +43,7 @@ describe('sealing', () => {
 
   const refused = /unable to authenticate|is missing|Invalid|tag/
 
-  test('refuses what was altered, in whichever byte, or cut', () => {
+  test('rejects ciphertext that is truncated or altered in any byte', () => {
     const secrets = new Secrets(changed('seal'))
     const sealed = secrets.seal('19900001111')
     for (let i = 0; i < sealed.length; i += 1) {
@@ -57,7 +57,7 @@ describe('sealing', () => {
   })
 })
 
-test('pairs are the same at every start, each for one use, and those before stay when there is a new one', () => {
+test('key pairs are deterministic, differ by purpose and remain after rotation', () => {
   const [once, again] = [new Secrets(file), new Secrets({ ...changed('package'), receipt: changed('receipt').receipt })]
   const [package1] = once.packages
   const [receipt1] = once.receipts
@@ -71,7 +71,7 @@ test('pairs are the same at every start, each for one use, and those before stay
   expect(verify('sha256', said, createPublicKey({ key: { ...publicKey }, format: 'jwk' }), signature)).toBe(true)
 })
 
-test('a look-up hash is the same for the same text and kind, says nothing without the key, and is found after a change', () => {
+test('a lookup hash depends on text, kind and key, and is still found after rotation', () => {
   const [secrets, after] = [new Secrets(file), new Secrets(changed('find'))]
   const kept = secrets.lookup('phone', '19900001111')
   expect(secrets.lookup('phone', '19900001111').equals(kept)).toBe(true)
@@ -81,7 +81,7 @@ test('a look-up hash is the same for the same text and kind, says nothing withou
   expect(after.lookups('phone', '19900001111').map((hash) => hash.equals(kept))).toEqual([false, true])
 })
 
-test('a signature is checked by the first of the signers, and those before it are kept', () => {
+test('a signature verifies with the newest signer, and older signers are kept', () => {
   const [former] = new Secrets(file).signers
   const secrets = new Secrets(changed('sign'))
   const { signature, publicKey } = secrets.sign(Buffer.from('stated'))
@@ -90,7 +90,7 @@ test('a signature is checked by the first of the signers, and those before it ar
   expect(verify(null, Buffer.from('other'), publicKey, signature)).toBe(false)
 })
 
-test('no purpose can be computed from the key of another', () => {
+test('each key affects only its own purpose', () => {
   const all = new Secrets(file)
   for (const purpose of Object.keys(purposes) as Purpose[]) {
     const other = new Secrets({ ...newKeys(), [purpose]: file[purpose] })
@@ -107,14 +107,14 @@ test('no purpose can be computed from the key of another', () => {
 })
 
 describe('the key file', () => {
-  test('is made once, for its owner only, and read again', () => {
+  test('is created once with owner-only access and then reused', () => {
     const dataDir = folder()
     const sealed = readSecrets(undefined, dataDir).seal('text')
     expect(statSync(join(dataDir, 'keys.json')).mode & 0o777).toBe(0o600)
     expect(readSecrets(undefined, dataDir).open(sealed)).toBe('text')
   })
 
-  test('that is named but missing, or broken, stops the start with a sentence and without its contents', () => {
+  test('that is missing or invalid stops the start with an error that omits its contents', () => {
     const dataDir = folder()
     expect(() => readSecrets(join(dataDir, 'none.json'), dataDir)).toThrow('找不到密钥文件')
     const { seal: _seal, ...lacking } = file
@@ -137,7 +137,7 @@ describe('the key file', () => {
     }
   })
 
-  test('of the first form opens and finds what was made with it', () => {
+  test('in the legacy format gives the same hashes and keys', () => {
     const dataDir = folder()
     const [data, lookup, pem] = [newKey(), newKey(), generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' })]
     writeFileSync(join(dataDir, 'keys.json'), JSON.stringify({ data: { '1': data }, lookup, signing: pem, packages: 2 }))

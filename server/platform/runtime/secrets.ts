@@ -1,7 +1,7 @@
 /**
- * Keys and what is done with them: sealing personal numbers, keyed hashes to find them, signing. Each purpose has keys of its own, by number: the
- * highest is in use, the others still open, find and check what they made. A key is changed while the platform runs: `npm run keys` adds one to the
- * key file, every process reads it anew (`follow`), and what the old one sealed is sealed again (../events/keyRotation.ts).
+ * Keys for encrypting personal numbers, keyed lookup hashes and signing. Each purpose has its own numbered keys: the highest is current,
+ * and older ones still decrypt, look up and verify. Rotation needs no restart: `npm run keys` adds a key to the file, every process reloads
+ * it (`follow`), and a job re-encrypts old data (../events/keyRotation.ts).
  */
 import {
   createCipheriv,
@@ -36,7 +36,7 @@ export const purposes = {
 } as const
 export type Purpose = keyof typeof purposes
 
-/** Numbers 1–255: one byte tells which key made something. */
+/** Key versions are 1–255, so that one byte identifies the key used. */
 const Keys = z
   .record(z.string().regex(/^([1-9]\d?|1\d\d|2[0-4]\d|25[0-5])$/), z.base64())
   .refine((keys) => Object.keys(keys).length > 0 && Object.values(keys).every((key) => Buffer.from(key, 'base64').length === 32))
@@ -49,7 +49,7 @@ export const newKey = (): string => randomBytes(32).toString('base64')
 /** A first key for each purpose. */
 export const newKeys = (): KeyFile => KeyFile.parse(Object.fromEntries(Object.keys(purposes).map((purpose) => [purpose, { 1: newKey() }])))
 
-/** The first form of the key file, in which one secret had six uses. */
+/** The legacy key file format, in which one secret had six uses. */
 const FirstForm = z.object({ data: Keys, lookup: z.base64(), signing: z.string(), packages: z.int().min(1).max(255).default(1) })
 
 function fromFirstForm({ data, lookup, signing, packages }: z.output<typeof FirstForm>): KeyFile {
@@ -69,7 +69,7 @@ function fromFirstForm({ data, lookup, signing, packages }: z.output<typeof Firs
   }
 }
 
-/** The public part of a P-256 pair as others read it (RFC 7517); `kid` is its thumbprint (RFC 7638). */
+/** The public part of a P-256 pair as a JWK (RFC 7517); `kid` is its thumbprint (RFC 7638). */
 export interface PublicKey {
   kty: 'EC'
   crv: 'P-256'
@@ -78,7 +78,7 @@ export interface PublicKey {
   kid: string
 }
 
-/** A pair on P-256: what is sealed to `publicKey` is opened by `privateKey`, or what this signed is checked by that. */
+/** A P-256 key pair, for encryption or signing. */
 export interface Pair {
   /** Its number in the key file. */
   number: number
@@ -94,7 +94,7 @@ const heldOf = (keys: Record<string, string>): Held =>
     .map(([number, key]) => ({ number: Number(number), key: createSecretKey(key, 'base64') }))
     .toSorted((a, b) => b.number - a.number)
 
-/** Everything that follows from one reading of the key file. Key objects, since OpenSSL then prepares a key once and not at every call. */
+/** Derives all keys from the key file. With key objects, OpenSSL prepares each key once instead of on every call. */
 function prepare(file: KeyFile) {
   const held = Object.fromEntries(Object.entries(file).map(([purpose, keys]) => [purpose, heldOf(keys)])) as Record<Purpose, Held>
   const pairs = (purpose: Purpose): Pair[] =>
@@ -114,7 +114,7 @@ function prepare(file: KeyFile) {
   }
 }
 
-/** What stands before the 32 bytes of an Ed25519 key in PKCS#8. Source: RFC 8410, 7. */
+/** The prefix of the 32 bytes of an Ed25519 key in PKCS#8. Source: RFC 8410, 7. */
 const ed25519 = Buffer.from('302e020100300506032b657004220420', 'hex')
 
 export class Secrets {
@@ -124,32 +124,32 @@ export class Secrets {
     this.#now = prepare(KeyFile.parse(file))
   }
 
-  /** Public keys (SPKI, PEM) whose statements count, the present one first. */
+  /** Public keys (SPKI, PEM) whose signatures are accepted, the current one first. */
   get signers(): readonly string[] {
     return this.#now.signers
   }
 
-  /** Pairs to which packages carried from device to device are sealed (ECDH), the newest first; each opens what was sealed to it. */
+  /** Encryption keys (ECDH) for offline packages carried between devices, newest first. Older keys still decrypt. */
   get packages(): readonly Pair[] {
     return this.#now.packages
   }
 
-  /** Sign the receipts for them (ES256), the newest first. */
+  /** Keys that sign package receipts (ES256), newest first. */
   get receipts(): readonly Pair[] {
     return this.#now.receipts
   }
 
-  /** Certify the keys of others and sign lists for those who check without us (ES256), the newest first. */
+  /** Keys that certify other keys and sign lists for offline verifiers (ES256), newest first. */
   get certifiers(): readonly Pair[] {
     return this.#now.certifiers
   }
 
-  /** Sign certificates and the lists of those taken back (ES256), the newest first. */
+  /** Keys that sign certificates and revocation lists (ES256), newest first. */
   get certificates(): readonly Pair[] {
     return this.#now.certificates
   }
 
-  /** Sign what is pushed to browsers (VAPID), the newest first: a browser is bound to the one it subscribed with. */
+  /** Keys that sign push messages (VAPID), the newest first: a browser is bound to the one it subscribed with. */
   get push(): readonly Pair[] {
     return this.#now.push
   }
@@ -163,27 +163,27 @@ export class Secrets {
     return Buffer.concat([Buffer.from([number]), nonce, cipher.getAuthTag(), sealed])
   }
 
-  /** Opens what `seal` made, under whichever key sealed it. @throws Error when altered */
+  /** Decrypts the output of `seal` with the key that encrypted it. @throws Error when the data was altered */
   open(sealed: Buffer): string {
     const found = this.#now.held.seal.find(({ number }) => number === sealed[0])
     if (found === undefined) throw new Error(`没有第 ${sealed[0]} 号数据密钥 / data key ${sealed[0]} is missing from the key file`)
-    // A shorter tag would be easier to forge, so none is taken.
+    // A shorter tag would be easier to forge, so only 16 bytes are accepted.
     const decipher = createDecipheriv('aes-256-gcm', found.key, sealed.subarray(1, 13), { authTagLength: 16 })
     decipher.setAuthTag(sealed.subarray(13, 29))
     return Buffer.concat([decipher.update(sealed.subarray(29)), decipher.final()]).toString('utf8')
   }
 
-  /** HMAC-SHA-256 under the newest key, to be kept; `kind` keeps an identity number from matching a phone. To find what is kept, ask with `lookups`. */
+  /** HMAC-SHA-256 with the newest key, for storing; search with `lookups`. `kind` stops an identity number from matching a phone. */
   lookup(kind: string, text: string): Buffer {
     return hashed(newest(this.#now.held.find), kind, text)
   }
 
-  /** Every hash under which this text may be kept: of the newest key, and of those before it while their rows are being hashed again. */
+  /** The text's hash under every key version, for searching while rows are being rehashed. */
   lookups(kind: string, text: string): Buffer[] {
     return this.#now.held.find.map((held) => hashed(held, kind, text))
   }
 
-  /** HMAC-SHA-256 for what is forgotten within a day: throttles and codes. After a change of key counting begins anew. */
+  /** HMAC-SHA-256 for data that expires within a day: rate limits and codes. Key rotation resets the counters. */
   passing(kind: string, text: string): Buffer {
     return hashed(newest(this.#now.held.code), kind, text)
   }
@@ -195,12 +195,12 @@ export class Secrets {
     return { signature: sign(null, message, key), publicKey: this.signers[0] ?? '' }
   }
 
-  /** Signatures under every key there is, the newest first: whoever knows an earlier one is introduced to the newest. */
+  /** Signs with every key, newest first, so that a verifier that knows an older key can trust the newest. */
   signAll(message: Buffer): { signature: Buffer; publicKey: string }[] {
     return this.#now.signing.map((key, i) => ({ signature: sign(null, message, key), publicKey: this.signers[i] ?? '' }))
   }
 
-  /** Numbers of the keys in use for sealing and for hashes that are kept: what bears others is to be made anew. */
+  /** Current key versions for encryption and stored hashes. Data with other versions needs rotation. */
   get numbers(): { seal: number; find: number } {
     return { seal: newest(this.#now.held.seal).number, find: newest(this.#now.held.find).number }
   }
@@ -213,8 +213,8 @@ export class Secrets {
   }
 
   /**
-   * Reads the key file anew whenever it has changed. One that cannot be used is told, and the keys stay as they are.
-   * @returns stops it
+   * Reloads the key file when it changes. An invalid file is logged and the current keys stay in use.
+   * @returns a stop function
    */
   follow(path: string, log: Logger): () => void {
     let seen = changedAt(path)
@@ -244,7 +244,7 @@ function newest(held: Held): Held[number] {
   return first
 }
 
-/** The first key's hashes bear no number; others are a byte longer, so that it can be told which made them. */
+/** Hashes made with the first key have no prefix; the others start with a byte for the key version. */
 function hashed({ number, key }: Held[number], kind: string, text: string): Buffer {
   const hash = createHmac('sha256', key).update(`${kind}\0${text}`).digest()
   return number === 1 ? hash : Buffer.concat([Buffer.from([number]), hash])
@@ -253,7 +253,7 @@ function hashed({ number, key }: Held[number], kind: string, text: string): Buff
 /** Order of the group of P-256. Source: SEC 2, 2.4.2. */
 const order = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551n
 
-/** The pair of this name: always the same for the same secret, so that the key file holds nothing but secrets. Source: FIPS 186-5 A.2.1. */
+/** Derives a named key pair deterministically, so that the key file needs to hold only secrets. Source: FIPS 186-5 A.2.1. */
 function derivePair(secret: KeyObject, name: string): Omit<Pair, 'number'> {
   const bits = BigInt(`0x${Buffer.from(hkdfSync('sha256', secret, '', `yigongli ${name}`, 40)).toString('hex')}`)
   const scalar = Buffer.from(((bits % (order - 1n)) + 1n).toString(16).padStart(64, '0'), 'hex')
@@ -267,7 +267,7 @@ function derivePair(secret: KeyObject, name: string): Omit<Pair, 'number'> {
   return { publicKey: { ...shape, kid }, privateKey: createPrivateKey({ key, format: 'jwk' }) }
 }
 
-/** Where the keys stand: the named file, or in development one in the data folder. */
+/** The key file's path: the named file, or in development one in the data folder. */
 export const keyFileOf = (keyFile: string | undefined, dataDir: string): string => keyFile ?? join(dataDir, 'keys.json')
 
 /**
@@ -276,7 +276,7 @@ export const keyFileOf = (keyFile: string | undefined, dataDir: string): string 
  */
 export const readSecrets = (keyFile: string | undefined, dataDir: string): Secrets => new Secrets(readKeys(keyFile, dataDir))
 
-/** The same, as it is written. */
+/** Like `readSecrets`, but returns the raw keys. */
 export function readKeys(keyFile: string | undefined, dataDir: string): KeyFile {
   const path = keyFileOf(keyFile, dataDir)
   const text = read(path) ?? (keyFile === undefined ? createKeyFile(path) : undefined)
@@ -291,7 +291,7 @@ function parse(path: string, text: string): KeyFile {
   try {
     const value = JSON.parse(text) as Partial<KeyFile>
     const first = FirstForm.safeParse(value)
-    // A file from before there were certificates: their pairs follow from the root's secrets, and are others than its own (`derivePair`).
+    // Older files have no `certificate` keys. They reuse the `certifier` secrets, from which `derivePair` derives different pairs.
     return KeyFile.parse(first.success ? fromFirstForm(first.data) : { certificate: value.certifier, ...value })
   } catch {
     // The error itself may quote a key.
@@ -325,7 +325,7 @@ export function createKeyFile(path: string): string {
   }
 }
 
-/** Writes the key file beside and moves it into place, so that nobody reads half of it. */
+/** Replaces the key file atomically, so that no process reads a partial file. */
 export function writeKeys(path: string, keys: KeyFile): void {
   const beside = `${path}.new`
   writeFileSync(beside, `${JSON.stringify(keys, null, 2)}\n`, { mode: 0o600 })

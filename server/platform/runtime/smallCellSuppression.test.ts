@@ -1,4 +1,4 @@
-/** Small counts stay hidden, also by difference between what is shown: in a list, and between a list and what its lines open. */
+/** Small counts stay hidden and cannot be derived by subtraction, within a list or between levels of the tree. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Cell, hiddenAmong, mayShow } from './smallCellSuppression.ts'
@@ -13,27 +13,27 @@ describe('among the parts of a sum', () => {
     expect(hiddenOf(5, 8, 30)).toEqual([])
   })
 
-  test('one small count alone would be the sum minus the others, so the next smallest goes with it', () => {
+  test('a single small count also hides the next smallest, to prevent subtraction', () => {
     expect(hiddenOf(40, 3, 9, 7)).toEqual(['1', '3'])
   })
 
-  test('several small counts that are few together are not left alone either', () => {
+  test('small counts with a small total also hide the next smallest', () => {
     expect(hiddenOf(1, 2, 20, 6)).toEqual(['0', '1', '3'])
   })
 
-  test('several small counts that are enough together protect each other', () => {
+  test('small counts with a large enough total hide nothing else', () => {
     expect(hiddenOf(3, 4, 20, 6)).toEqual(['0', '1'])
   })
 
-  test('where nobody is there is nobody to be found, so no large count is given up for it', () => {
+  test('zero counts do not hide a large count', () => {
     expect(hiddenOf(0, 0, 20)).toEqual(['0', '1'])
   })
 
-  test('the superior’s own, which no line shows, is protected as well', () => {
+  test('the parent’s own small count, which has no row, is also protected', () => {
     expect([...hiddenAmong(true, 12 + 2, cells(5, 7))]).toEqual(['0'])
   })
 
-  test('below a sum that is hidden for its neighbour’s sake, the parts do not add up to it', () => {
+  test('a hidden total also hides one part, so that it cannot be added up', () => {
     expect([...hiddenAmong(false, 12, cells(5, 7))]).toEqual(['0'])
   })
 })
@@ -53,7 +53,7 @@ const above = (inner: fc.Arbitrary<Tree>) =>
     .map((below): Tree => ({ id: `n${named++}`, count: below.reduce((sum, t) => sum + t.count, 0), below }))
 const tree = above(above(above(leaf)))
 
-/** What everybody may see, decided from the top. */
+/** The hidden nodes, decided top-down. */
 function hiddenIn(top: Tree): Set<string> {
   const hidden = new Set(mayShow(top.count) ? [] : [top.id])
   const walk = (of: Tree) => {
@@ -65,7 +65,7 @@ function hiddenIn(top: Tree): Set<string> {
   return hidden
 }
 
-/** The least and the most a count can be for somebody who sees everything that is shown and can add and subtract. */
+/** The bounds of each count that an observer can derive from the visible counts by adding and subtracting. */
 function bounds(top: Tree, hidden: ReadonlySet<string>): Map<string, [number, number]> {
   const known = new Map<string, [number, number]>()
   const start = (of: Tree): void => {
@@ -91,7 +91,7 @@ function bounds(top: Tree, hidden: ReadonlySet<string>): Map<string, [number, nu
 
 const flat = (of: Tree): Tree[] => [of, ...of.below.flatMap(flat)]
 
-test('in any tree nobody who adds and subtracts finds a count of one to four people', () => {
+test('no count of one to four can be derived by adding and subtracting, in any tree', () => {
   fc.assert(
     fc.property(tree, (top) => {
       const hidden = hiddenIn(top)

@@ -1,13 +1,13 @@
-/** Whether a step can be taken where a record stands. */
+/** Checks that a record's state allows a step. */
 import { domainError, type LocalizedText } from './errors.ts'
 
 interface Life<State extends string> {
-  /** The record in the middle of a sentence: “this review”. */
+  /** The record's name as used inside a message: “this review”. */
   record: LocalizedText
   states: Readonly<Record<State, LocalizedText>>
 }
 
-/** @throws DomainError WRONG_STATE saying where the record stands, and where the step is possible */
+/** @throws DomainError WRONG_STATE naming the current state and the states that allow the step */
 export function assertState<State extends string>(
   { record, states }: Life<State>,
   step: LocalizedText & { from: readonly State[] },
