@@ -166,7 +166,7 @@ export {
 } from './party-life/floatSteps.ts'
 export { abroadSuspensionFrom, appealBy, droppedOutFrom, mendedBy } from './membership/standing.ts'
 export { type Deadline, removalFrom, suspensionFrom } from './deadlines.ts'
-export { reckonAge } from './intranet/threeAges.ts'
+export { reckonAge } from './directory/threeAges.ts'
 export { letterValidity, receiptBy, yearsOld } from './membership/transfer.ts'
 export {
   type Band,
@@ -182,5 +182,5 @@ export {
   standsOut,
 } from './appraisal/scoring.ts'
 export { differences, explain, type Finding, isMet, proposedWords, type ToldLine, valueFor } from './appraisal/feedback.ts'
-export { blinded, conflictOf, nameLeftIn } from './intranet/judging.ts'
+export { blinded, conflictOf, nameLeftIn } from './appraisal/judging.ts'
 export * from './deprecated.ts'

@@ -17,7 +17,7 @@ export { applyImport as applyMemberImport, type MemberUndo } from './bulk/apply.
 export { type Plan as MemberPlan, planImport as planMemberImport, type RosterEntry } from './bulk/plan.ts'
 export { findUndoObstacles as findMemberUndoObstacles, undoImport as undoMemberImport } from './bulk/undo.ts'
 export { canHappen, changeStanding, type Decision, letRightsRest, setStage } from './change.ts'
-export { copyRosters, getFromRoster, keepRoster, MemberCopy } from './intranetCopy.ts'
+export { copyRosters, getFromRoster, keepRoster, MemberCopy } from './zoneCopy.ts'
 export { joinedIn } from './joined.ts'
 export { noteChange } from './ledger.ts'
 export { listEver, listLost, readStanding, type StandingNow } from './currentStatus.ts'

@@ -238,7 +238,7 @@ function writtenActs(): string[] {
   return [...found]
 }
 
-const moduleOf = (path: string) => path.split('/').slice(0, 3).join('/')
+const moduleOf = (path: string) => path.split('/').slice(0, 4).join('/')
 const helperAround = (text: string, index: number) => [...text.slice(0, index).matchAll(/function (\w+)\(/g)].at(-1)?.[1] ?? ''
 
 /** The names with which a helper is called in its module: the first text, and both when one of two is chosen. */
