@@ -18,7 +18,7 @@ import { createTestApp, type TestApp, type Person } from '#test-app'
 import { openFile } from './cadres.ts'
 import { broken, right, schemaOf } from './fuzzInputs.ts'
 
-const runs = Number(process.env['FUZZ_RUNS'] ?? 30)
+const runs = Number(process.env['FUZZ_RUNS'] ?? (process.env['SIMULATIONS'] === 'small' ? 5 : 30))
 const seed = process.env['FUZZ_SEED'] === undefined ? {} : { seed: Number(process.env['FUZZ_SEED']) }
 
 let testApp: TestApp

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { type Happened, liveHistories } from './membershipSimulation.ts'
 
-const histories = Number(process.env['HISTORIES'] ?? 20)
+const histories = Number(process.env['HISTORIES'] ?? (process.env['SIMULATIONS'] === 'small' ? 8 : 20))
 const seed = fc.readConfigureGlobal().seed ?? Math.trunc(Math.random() * 0x7fffffff)
 const provinces = Array.from({ length: Math.ceil(histories / 100) }, (_, n) => [seed + n, Math.min(100, histories - n * 100)] as const)
 const happened: Happened = {}

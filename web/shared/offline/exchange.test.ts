@@ -277,7 +277,7 @@ async function live(steps: readonly Step[]): Promise<void> {
   }
 }
 
-const histories = Number(process.env['HISTORIES'] ?? 10_000)
+const histories = Number(process.env['HISTORIES'] ?? (process.env['SIMULATIONS'] === 'small' ? 1000 : 10_000))
 const seed = fc.readConfigureGlobal().seed ?? Math.trunc(Math.random() * 0x7fffffff)
 
 describe('devices that worked without each other', () => {

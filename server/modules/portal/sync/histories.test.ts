@@ -15,7 +15,7 @@ import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { beginThemeDay } from '../../../test/gathering.ts'
 
-const histories = 100
+const histories = process.env['SIMULATIONS'] === 'small' ? 20 : 100
 const seed = fc.readConfigureGlobal().seed ?? Math.trunc(Math.random() * 0x7fffffff)
 
 let testApp: TestApp
