@@ -19,16 +19,16 @@ afterAll(() => site.close())
 
 test(`a first visit to the phone app fetches at most ${mostKilobytes} KB of script and style, gzip`, async () => {
   const page = await site.open('/')
-  const fetched = new Map<string, Promise<Buffer>>()
+  const fetched = new Map<string, () => Promise<Buffer>>()
   page.on('response', (response) => {
-    if (['script', 'stylesheet'].includes(response.request().resourceType())) fetched.set(response.url(), response.body())
+    if (['script', 'stylesheet'].includes(response.request().resourceType())) fetched.set(response.url(), () => response.body())
   })
   await page.reload()
   await page.locator('.sign-in-demo button').first().click()
   await page.locator('.sign-in').waitFor({ state: 'detached' })
   await page.locator('nav').first().waitFor()
   await page.waitForLoadState('networkidle')
-  const parts = await Promise.all([...fetched].map(async ([url, body]) => ({ url, bytes: gzipSync(await body).length })))
+  const parts = await Promise.all([...fetched].map(async ([url, body]) => ({ url, bytes: gzipSync(await body()).length })))
   const kilobytes = parts.reduce((sum, part) => sum + part.bytes, 0) / 1024
   console.log(`phone app, first visit: ${kilobytes.toFixed(1)} KB gzip in ${parts.length} files`)
   expect(parts.length).toBeGreaterThan(1)
