@@ -44,15 +44,15 @@ export const fieldTypes = [
   'own',
 ] as const
 
-/** Somebody whom a case is about, as a form asks for them. */
+/** The subject of a case, as entered in a form. */
 export interface Person {
   name: string
   identityNumber: string
-  /** Empty where somebody has none. */
+  /** Empty if the person has none. */
   phone: string
 }
 
-/** Somebody on the roster of the organisation to which a case belongs. */
+/** A person on the roster of the organisation that owns the case. */
 export interface Member {
   memberId: string
   name: string
