@@ -37,6 +37,7 @@ import * as meetings from './party-life/meetings.ts'
 import * as members from './directory/members.ts'
 import * as notifications from './portal/notifications.ts'
 import type { Operation } from './operation.ts'
+import type { Words } from './vocabulary.ts'
 import * as organisations from './directory/organisations.ts'
 import * as overview from './portal/overview.ts'
 import * as packages from './portal/packages.ts'
@@ -164,3 +165,17 @@ export const operationsOf = (some: readonly object[]): Operation[] =>
 
 /** All operations of the extranet, in the order of the modules. */
 export const operations: Operation[] = operationsOf(contracts)
+
+/** The optional exports of a contract file, besides its operations and schemas. */
+interface ContractMetadata {
+  /** The heading in the API docs for the operations whose id starts with `name`. */
+  apiTag?: { name: string; description: string }
+  /** Audit log labels, by event name or operation id. */
+  auditNames?: Record<string, Words>
+}
+
+export const tagsOf = (files: readonly ContractMetadata[]): { name: string; description: string }[] =>
+  files.flatMap(({ apiTag }) => apiTag ?? [])
+
+export const auditNamesOf = (files: readonly ContractMetadata[]): Record<string, Words> =>
+  Object.fromEntries(files.flatMap(({ auditNames = {} }) => Object.entries(auditNames)))

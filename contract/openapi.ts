@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { z } from 'zod'
-import { contracts, operations } from './index.ts'
+import { contracts, operations, tagsOf } from './index.ts'
 import type { Operation } from './operation.ts'
 import * as words from './schemas.ts'
 
@@ -15,52 +15,6 @@ type JsonObject = { [key: string]: Json }
 type Registry = z.core.$ZodRegistry<{ id: string }>
 
 const file = fileURLToPath(new URL('./openapi.json', import.meta.url))
-
-const tags: JsonObject[] = [
-  { name: 'identity', description: '登录、岗位、设备 / Signing in, posts, devices' },
-  { name: 'notifications', description: '通知 / Notifications' },
-  { name: 'files', description: '文件 / Files' },
-  { name: 'areas', description: '行政区划 / Administrative areas' },
-  { name: 'organisations', description: '党组织 / Party organisations' },
-  { name: 'agencies', description: '办事机构和职责分工 / Government agencies and what they answer for' },
-  { name: 'provisions', description: '规则和地方规定 / Rules and what an area lays down' },
-  { name: 'members', description: '党员 / Members' },
-  { name: 'meetings', description: '三会一课、主题党日、组织生活会 / Gatherings' },
-  { name: 'study', description: '学习 / Study' },
-  { name: 'reviews', description: '民主评议、谈心谈话 / Reviews and talks' },
-  { name: 'duties', description: '应办事项 / Duties' },
-  { name: 'floating', description: '流动党员、电子活动证、参加记录 / Floating members, activity pass, participations' },
-  { name: 'plans', description: '一年的安排、固定党日、主题党日包 / The year, fixed days, kits' },
-  { name: 'papers', description: '文书、台账、年度档案、日历 / Papers, ledgers, year archives, calendars' },
-  { name: 'transfers', description: '组织关系转接 / Transfers' },
-  { name: 'dues', description: '党费 / Dues' },
-  { name: 'tasks', description: '待办 / What waits for me' },
-  { name: 'cases', description: '办事与办件 / Procedures and cases' },
-  { name: 'services', description: '政务服务事项、一件事 / Service items, and one thing in life' },
-  { name: 'registers', description: '名册 / Registers' },
-  { name: 'reports', description: '随手拍 / Reports of residents' },
-  { name: 'maps', description: '地图 / Maps' },
-  { name: 'stations', description: '服务站和排队 / Stations and their queues' },
-  { name: 'rooms', description: '视频呼叫和视频会议室 / Video calls and rooms' },
-  { name: 'assessments', description: '年终考核和述职评议 / Year-end assessment, and the appraisal of secretaries' },
-  { name: 'sync', description: '离线办理与同步 / Working without a network' },
-  { name: 'partners', description: '系统对接、Open311、开放数据 / Systems of others, Open311, open data' },
-  { name: 'certificates', description: '证照：核验、补发、撤销 / Certificates: verified, issued again, taken back' },
-  { name: 'packages', description: '托人带的交接包 / Packages carried by hand' },
-  { name: 'overview', description: '总览 / Overview' },
-  { name: 'admission', description: '发展党员 / Admission' },
-  { name: 'elections', description: '换届选举 / Elections' },
-  { name: 'talents', description: '人才服务卡 / The talent card, and what it gives' },
-  { name: 'ratings', description: '好差评和少跑路省下的钱 / Ratings, and what people saved on trips' },
-  { name: 'statistics', description: '党内统计和名册核对 / Annual statistics, and the roster beside the national one' },
-  { name: 'exchange', description: '内外网交换 / The exchange between the two zones' },
-  { name: 'audit', description: '审计和审计见证 / The audit and its witness' },
-  { name: 'holidays', description: '节假日 / Holidays' },
-  { name: 'sms', description: '短信 / SMS' },
-  { name: 'activation', description: '激活码 / Activation codes' },
-  { name: 'imports', description: '数据导入 / Imports' },
-  { name: 'setup', description: '初始化 / Set-up' },
-]
 
 /** Codes any call may get, by what the operation asks for. */
 function failsOf(operation: Operation): string[] {
@@ -287,7 +241,7 @@ export function openapi(of: readonly Operation[], moreContracts: readonly object
     },
     servers: [{ url: '/api' }],
     security: [{ session: [], device: [] }],
-    tags: tags.filter((tag) => used.has(tag['name'] as string)),
+    tags: tagsOf([...contracts, ...moreContracts]).filter(({ name }) => used.has(name)),
     paths,
     components: {
       securitySchemes: {

@@ -116,3 +116,5 @@ export const activate = operation({
   returns: Me,
   fails: ['SIGN_IN_REFUSED', 'TOO_MANY_ATTEMPTS', 'BUSY'],
 })
+
+export const apiTag = { name: 'activation', description: '激活码 / Activation codes' }

@@ -353,3 +353,5 @@ export const auditNames: Record<string, Words> = {
   'imports.import.cancelled': { zh: '取消或中止导入', en: 'Cancel an import' },
   'imports.undo.requested': { zh: '撤销导入', en: 'Undo an import' },
 }
+
+export const apiTag = { name: 'imports', description: '数据导入 / Imports' }

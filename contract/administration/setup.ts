@@ -197,3 +197,5 @@ export const auditNames: Record<string, Words> = {
   'setup.installation.finished': { zh: '完成初始化', en: 'Finish the set-up' },
   'setup.branding.changed': { zh: '修改平台名称或标志', en: 'Change the display name or logo' },
 }
+
+export const apiTag = { name: 'setup', description: '初始化 / Set-up' }

@@ -187,3 +187,5 @@ export const openSmsLink = operation({
   returns: z.object({ link: z.string() }),
   fails: ['NOT_FOUND', 'TOO_MANY_ATTEMPTS'],
 })
+
+export const apiTag = { name: 'sms', description: '短信 / SMS' }

@@ -371,3 +371,11 @@ export const onItsWay = {
   opening: { zh: '申请', en: 'Applied' },
   you: { zh: '您', en: 'you' },
 } as const
+
+export const apiTag = { name: 'cases', description: '办事与办件 / Procedures and cases' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'cases.getCase': { zh: '查看办件', en: 'Read a case' },
+  'cases.listCases': { zh: '查看办件列表', en: 'Read a list of cases' },
+}

@@ -141,3 +141,11 @@ export const getCertificateStatuses = operation({
   returns: z.unknown(),
   fails: ['NOT_FOUND'],
 })
+
+export const apiTag = { name: 'certificates', description: '证照：核验、补发、撤销 / Certificates: verification, reissue and revocation' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'certificates.certificate.reissued': { zh: '补发证照', en: 'Issue a certificate again' },
+  'certificates.certificate.takenBack': { zh: '撤销证照', en: 'Take a certificate back' },
+}

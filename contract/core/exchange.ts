@@ -232,3 +232,20 @@ export const retryRefused = operation({
   returns: Done,
   fails: ['NOT_AT_TOP'],
 })
+
+export const apiTag = { name: 'exchange', description: '内外网交换 / Exchange between extranet and intranet' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'exchange.card.offered': { zh: '录入对方的公钥名片', en: 'Enter the card of the other zone' },
+  'exchange.zones.paired': { zh: '完成内外网配对', en: 'Pair the zones' },
+  'exchange.package.made': { zh: '制作交换包', en: 'Make a package' },
+  'exchange.package.approved': { zh: '批准交换包', en: 'Approve a package' },
+  'exchange.package.unpacked': { zh: '退回交换包', en: 'Unpack a package' },
+  'exchange.item.restored': { zh: '让扣下的内容重新等候打包', en: 'Let what was kept back wait again' },
+  'exchange.file.imported': { zh: '导入交换文件', en: 'Import a file of the other zone' },
+  'exchange.code.typed': { zh: '输入回执码', en: 'Type the code of a receipt' },
+  'exchange.getSummary': { zh: '查看交换包的内容清单', en: 'Read the summary of a package' },
+  'exchange.getPackageFile': { zh: '带出交换包', en: 'Take a package out' },
+  'exchange.getReceiptFile': { zh: '下载交换回执', en: 'Download a receipt' },
+}

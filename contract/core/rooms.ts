@@ -313,3 +313,21 @@ export const getRoomFile = operation({
   returns: z.unknown(),
   fails: ['NOT_FOUND'],
 })
+
+export const apiTag = { name: 'rooms', description: '视频呼叫和视频会议室 / Video calls and rooms' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'rooms.call.made': { zh: '发起视频呼叫', en: 'Make a video call' },
+  'rooms.consent.given': { zh: '同意录像', en: 'Consent to a recording' },
+  'rooms.consent.refused': { zh: '不同意录像，或撤回同意', en: 'Refuse a recording, or withdraw consent' },
+  'rooms.getRoomFile': { zh: '查看视频会议的录像或照片', en: 'Look at a recording or a picture of a video room' },
+  'rooms.invitation.made': { zh: '生成视频会议的邀请链接', en: 'Make an invitation link to a video room' },
+  'rooms.invitation.revoked': { zh: '作废视频会议的邀请链接', en: 'Revoke an invitation link to a video room' },
+  'rooms.picture.taken': { zh: '在视频会议里拍照留证', en: 'Take a picture for the evidence in a video room' },
+  'rooms.recording.begun': { zh: '开始录像', en: 'Begin a recording' },
+  'rooms.recording.stopped': { zh: '停止录像', en: 'Stop a recording' },
+  'rooms.room.ended': { zh: '结束视频会议', en: 'End a video room' },
+  'rooms.seat.removed': { zh: '请人离开视频会议', en: 'Remove somebody from a video room' },
+  'rooms.seat.restored': { zh: '让人再进视频会议', en: 'Let somebody into a video room again' },
+}

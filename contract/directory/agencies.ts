@@ -107,3 +107,12 @@ export const closeAgency = operation({
   returns: Done,
   fails: ['ASK_SUPERIOR', 'KIND_NOT_APPLICABLE', 'ENDED', 'AGREEMENT_NEEDED'],
 })
+
+export const apiTag = { name: 'agencies', description: '办事机构和职责分工 / Government agencies and their responsibilities' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'agencies.agency.closed': { zh: '撤销办事机构', en: 'Close an agency' },
+  'agencies.closeAgency': { zh: '提出撤销办事机构', en: 'Ask to close an agency' },
+  'agencies.agency.charged': { zh: '规定本地一类事由哪个部门办', en: 'Say which department answers for a matter here' },
+}

@@ -50,3 +50,5 @@ export const searchAreas = operation({
   query: z.strictObject({ q: line(40), within: Code.optional(), limit: z.coerce.number().int().min(1).max(50).default(20) }),
   returns: z.object({ items: z.array(Area) }),
 })
+
+export const apiTag = { name: 'areas', description: '行政区划 / Administrative areas' }

@@ -45,3 +45,5 @@ export const auditNames: Record<string, Words> = {
   'holidays.schedule.saved': { zh: '录入或修改节假日安排', en: 'Enter or correct a holiday schedule' },
   'provisions.defaults.confirmed': { zh: '确认规则默认值', en: 'Confirm default values of rules' },
 }
+
+export const apiTag = { name: 'holidays', description: '节假日 / Holidays' }

@@ -86,3 +86,11 @@ export const removeBase = operation({
   returns: Done,
   fails: ['KIND_NOT_APPLICABLE'],
 })
+
+export const apiTag = { name: 'maps', description: '地图 / Maps' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'maps.base.loaded': { zh: '载入底图', en: 'Load a base map' },
+  'maps.base.removed': { zh: '撤下底图', en: 'Remove a base map' },
+}

@@ -313,3 +313,11 @@ export const getMyMember = operation({
   access: { self: true },
   returns: Member.nullable(),
 })
+
+export const apiTag = { name: 'members', description: '党员 / Members' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'members.getMember': { zh: '查看一名党员的资料', en: 'Read the file of a member' },
+  'members.listMembers': { zh: '查看党员名单', en: 'Read a list of members' },
+}

@@ -356,9 +356,12 @@ export const putGoLiveDay = operation({
 
 /** Names of events as the audit log shows them. */
 export const auditNames: Record<string, Words> = {
+  'organisations.organisation.corrected': { zh: '更正党组织的登记信息', en: 'Put right the particulars of an organisation' },
   'organisations.organisation.basicsCorrected': {
     zh: '更正党组织的行政区划等基本信息',
     en: 'Correct the area or other basics of an organisation',
   },
   'organisations.goLiveDay.set': { zh: '设置上线日期', en: 'Set the go-live day' },
 }
+
+export const apiTag = { name: 'organisations', description: '党组织 / Party organisations' }

@@ -129,3 +129,10 @@ export const getRegion = operation({
     divisions: z.array(RegionArea),
   }),
 })
+
+export const apiTag = { name: 'provisions', description: '规则和地方规定 / Rules and local overrides' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'provisions.laidDown': { zh: '规定一条规则在本地的内容', en: 'Lay down how a rule reads in an area' },
+}

@@ -93,3 +93,10 @@ export const listTravelDocuments = operation({
     watermark: z.string(),
   }),
 })
+
+export const apiTag = { name: 'appointments', description: '干部任免 / Appointments' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'appointments.position.abolished': { zh: '撤销职位', en: 'Abolish a position' },
+}

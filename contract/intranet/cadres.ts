@@ -242,3 +242,21 @@ export const listFileLooks = operation({
     }),
   ),
 })
+
+export const apiTag = { name: 'cadres', description: '干部档案 / Personnel files' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'cadres.file.saved': { zh: '建立或更正干部档案', en: 'Open or correct a file' },
+  'cadres.fact.saved': { zh: '记入或更正干部信息', en: 'Write down or correct a fact in a file' },
+  'cadres.fact.struck': { zh: '划去一项干部信息', en: 'Strike out a fact in a file' },
+  'cadres.establishment.saved': { zh: '登记或修改单位、职位', en: 'Write down or change a unit or a position' },
+  'cadres.paper.saved': { zh: '记入或更正档案材料', en: 'Enter or correct a paper of an archive' },
+  'cadres.paper.struck': { zh: '撤出一份档案材料', en: 'Take a paper out of an archive' },
+  'cadres.scan.saved': { zh: '上传一页档案扫描件', en: 'Upload a scanned page of an archive' },
+  'cadres.age.decided': { zh: '认定出生、参加工作或入党时间', en: 'Decide a day on which papers differ' },
+  'cadres.paper.exported': { zh: '导出干部材料', en: 'Export a paper made of files' },
+  'cadres.sealed.opened': { zh: '经两人同意开启密封部分', en: 'Open a sealed part, as two have agreed' },
+  'cadres.sealed.broken': { zh: '紧急开启密封部分', en: 'Open a sealed part in an emergency' },
+  'cadres.sealed.closed': { zh: '重新密封', en: 'Seal a part again' },
+}

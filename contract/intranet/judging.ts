@@ -146,3 +146,16 @@ export const putVerdict = operation({
   returns: Done,
   fails: ['NOT_FOUND', 'WRONG_STATE'],
 })
+
+export const apiTag = { name: 'judging', description: '人才评审 / Talent review' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'judging.application.given': { zh: '把人才申报交给专家', en: 'Give an application to reviewers' },
+  'judging.application.reviewed': { zh: '写评审意见或回避', en: 'Give a verdict, or stand aside' },
+  'judging.application.decided': { zh: '审定人才评审结果', en: 'Decide on an application' },
+  'judging.reviewer.declared': { zh: '申明单位和回避关系', en: 'Declare a unit and ties' },
+  'judging.listJudged': { zh: '查看人才申报一览', en: 'Read the list of applications' },
+  'judging.getJudged': { zh: '查看一份人才申报', en: 'Read an application' },
+  'judging.listMyReviews': { zh: '查看隐名的人才申报', en: 'Read blinded applications' },
+}

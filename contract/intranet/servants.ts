@@ -111,3 +111,5 @@ export const getServantFiguresBook = operation({
   returns: z.unknown(),
   fails: ['BUSY'],
 })
+
+export const apiTag = { name: 'servants', description: '公务员管理 / Civil servants' }

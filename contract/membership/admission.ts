@@ -262,3 +262,14 @@ export const getMyAdmission = operation({
     .extend({ stages: Stages, ask: z.array(z.object({ words: Sentence, value: z.string() })) })
     .nullable(),
 })
+
+export const apiTag = { name: 'admission', description: '发展党员 / Admission' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'admission.listAdmissions': { zh: '查看发展党员一览', en: 'Read the list of admissions' },
+  'admission.getAdmission': { zh: '查看入党进程', en: 'Read an admission' },
+  'admission.getAdmissionFile': { zh: '打印发展党员材料', en: 'Print papers of an admission' },
+  'admission.books.set': { zh: '登记或退回入党志愿书', en: 'Take application books into stock, or out of it' },
+  'admission.quota.set': { zh: '下达发展党员计划', en: 'Set the quota of admissions' },
+}

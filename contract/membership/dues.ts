@@ -434,3 +434,18 @@ export const getPublicationPaper = operation({
   returns: z.unknown(),
   fails: ['NOTHING_ON_RECORD'],
 })
+
+export const apiTag = { name: 'dues', description: '党费 / Dues' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'dues.account.set': { zh: '登记党费专户', en: 'Set the account for dues' },
+  'dues.assessment.set': { zh: '核定党费', en: 'Set the dues of a member' },
+  'dues.clerks.named': { zh: '定下谁管党费', en: 'Name the fee clerks' },
+  'dues.entry.reversed': { zh: '冲销一笔党费账', en: 'Reverse an entry in the dues book' },
+  'dues.entry.written': { zh: '记一笔党费账', en: 'Write an entry in the dues book' },
+  'dues.getAccount': { zh: '查看一名党员的党费', en: 'Read the dues of a member' },
+  'dues.getBook': { zh: '查看党费账', en: 'Read the dues book' },
+  'dues.getLedger': { zh: '导出党费台账', en: 'Export the dues ledger' },
+  'dues.year.published': { zh: '公布党费收支', en: 'Publish the dues of a year' },
+}

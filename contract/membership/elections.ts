@@ -161,3 +161,5 @@ export const getElectionPaper = operation({
   returns: z.unknown(),
   fails: ['NOT_FOUND', 'WRONG_STATE', 'ENDED'],
 })
+
+export const apiTag = { name: 'elections', description: '换届选举 / Elections' }

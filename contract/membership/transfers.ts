@@ -109,3 +109,11 @@ export const importTransferFile = operation({
     'WRONG_STATE',
   ],
 })
+
+export const apiTag = { name: 'transfers', description: '组织关系转接 / Transfers' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'transfers.listTransfers': { zh: '查看在途转接', en: 'Read the transfers under way' },
+  'transfers.getTransferFile': { zh: '下载签名的组织关系介绍信', en: 'Took a signed letter of introduction' },
+}

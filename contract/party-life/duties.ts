@@ -161,3 +161,10 @@ export const listToRing = operation({
     ),
   }),
 })
+
+export const apiTag = { name: 'duties', description: '应办事项 / Duties' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'duties.listToRing': { zh: '查看要打电话告诉的人', en: 'See whom to ring' },
+}

@@ -369,3 +369,27 @@ export const listFlows = operation({
   query: z.strictObject({ side: z.enum(['OUT', 'IN']).default('OUT') }),
   returns: z.object({ items: z.array(Flow), total: z.int().nullable(), asOf: Moment }),
 })
+
+export const apiTag = { name: 'floating', description: '流动党员、电子活动证、参加记录 / Floating members, activity pass, participations' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'floating.door.checked': { zh: '门口核验活动证', en: 'Check a pass at the door' },
+  'floating.gathering.opened': { zh: '把会议或活动向流动党员开放或收回', en: 'Open a gathering to floating members, or close it' },
+  'floating.getRegistration': { zh: '查看外出登记', en: 'Read a registration' },
+  'floating.hostPlace.put': { zh: '公布报到地点', en: 'Publish where floating members report in' },
+  'floating.participation.answered': { zh: '答复参加记录的异议', en: 'Answer a dispute of a record' },
+  'floating.participation.disputed': { zh: '对参加记录提出异议', en: 'Dispute a record' },
+  'floating.registration.changed': { zh: '修改外出登记', en: 'Change a registration' },
+  'floating.registration.imported': { zh: '导入省外参加记录', en: 'Take in what a host of another province recorded' },
+  'floating.registration.introduced': { zh: '开具组织关系介绍信', en: 'Write a letter of transfer' },
+  'floating.registration.opinionPut': { zh: '流入地写年度意见', en: 'The host writes its opinion of the year' },
+  'floating.registration.passBound': { zh: '活动证绑定手机', en: 'Bind a pass to a phone' },
+  'floating.registration.passPrinted': { zh: '打印纸质活动证', en: 'Print a pass' },
+  'floating.registration.passSet': { zh: '暂停、恢复或吊销活动证', en: 'Suspend, resume or revoke a pass' },
+  'floating.registration.registered': { zh: '登记外出党员', en: 'Register a floating member' },
+  'floating.registration.stepped': { zh: '办理流动党员的一步', en: 'Take a step of a registration' },
+  'floating.trustedKey.opened': { zh: '启用发证密钥', en: 'Open an issuer key' },
+  'floating.trustedKey.partner': { zh: '信任外省的密钥', en: 'Trust the key of another province' },
+  'floating.trustedKey.withdrawn': { zh: '停用密钥', en: 'Withdraw a key' },
+}

@@ -380,3 +380,24 @@ export const listMyGatherings = operation({
   query: z.strictObject({ month: Month.optional(), limit: z.coerce.number().int().min(1).max(200).default(60) }),
   returns: z.object({ items: z.array(MyGathering), elsewhere: z.array(TakenPart), present: z.int(), expected: z.int() }),
 })
+
+export const apiTag = { name: 'meetings', description: '三会一课、主题党日、组织生活会 / Meetings' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'meetings.exemption.put': { zh: '登记长期免到', en: 'Set an exemption' },
+  'meetings.exemption.visited': { zh: '登记送学上门', en: 'Note a home visit' },
+  'meetings.gathering.amended': { zh: '更正已确认的会议记录', en: 'Amend a confirmed record' },
+  'meetings.gathering.archived': { zh: '会议记录归档', en: 'Archive a record' },
+  'meetings.gathering.cancelled': { zh: '取消会议或活动', en: 'Cancel a gathering' },
+  'meetings.gathering.confirmed': { zh: '确认会议记录', en: 'Confirm a record' },
+  'meetings.gathering.givenBack': { zh: '退回会议记录', en: 'Give a record back to be corrected' },
+  'meetings.gathering.notified': { zh: '发出会议通知', en: 'Send the notice of a gathering' },
+  'meetings.gathering.planned': { zh: '安排会议或活动', en: 'Plan a gathering' },
+  'meetings.gathering.postponed': { zh: '会议或活动改期', en: 'Postpone a gathering' },
+  'meetings.gathering.recorded': { zh: '写会议记录', en: 'Write a record' },
+  'meetings.gathering.rollCalled': { zh: '点名', en: 'Call the roll' },
+  'meetings.gathering.signed': { zh: '在会议记录上签名', en: 'Sign a record' },
+  'meetings.gathering.startTakenBack': { zh: '收回会议的“开始”', en: 'Take back the start of a gathering' },
+  'meetings.gathering.started': { zh: '会议或活动开始', en: 'Start a gathering' },
+}

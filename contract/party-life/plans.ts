@@ -189,3 +189,16 @@ export const getKitFile = operation({
   returns: z.unknown(),
   fails: ['NOT_FOUND'],
 })
+
+export const apiTag = {
+  name: 'plans',
+  description: '一年的安排、固定党日、主题党日包 / Annual plans, fixed meeting days and activity kits',
+}
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'plans.kit.published': { zh: '发布主题党日包', en: 'Publish a kit' },
+  'plans.kit.withdrawn': { zh: '撤回主题党日包', en: 'Withdraw a kit' },
+  'plans.marketDays.set': { zh: '设定街天', en: 'Set the market days' },
+  'plans.series.set': { zh: '设定固定党日', en: 'Set a series' },
+}

@@ -321,3 +321,32 @@ export const getMyLetter = operation({
   returns: Letter,
   fails: ['NOT_FOUND'],
 })
+
+export const apiTag = { name: 'reviews', description: '民主评议、谈心谈话 / Reviews and talks' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'reviews.assessment.written': { zh: '写个人自评', en: 'Write a self-assessment' },
+  'reviews.getMyLetter': { zh: '读自己的反馈意见书', en: 'Read one’s own letter' },
+  'reviews.getPartyDays': { zh: '查看政治生日', en: 'See political birthdays' },
+  'reviews.getReview': { zh: '查看支部的民主评议', en: 'Read the review of a branch' },
+  'reviews.oath.renewed': { zh: '登记重温入党誓词', en: 'Note that the oath was renewed' },
+  'reviews.opinion.written': { zh: '写评定等次和组织意见', en: 'Write grade and opinion of one member' },
+  'reviews.promise.closed': { zh: '公开承诺办结', en: 'Close a promise' },
+  'reviews.promise.followed': { zh: '登记公开承诺进展', en: 'Follow a promise' },
+  'reviews.promise.made': { zh: '登记公开承诺', en: 'Make a promise' },
+  'reviews.rectification.done': { zh: '整改事项办完', en: 'Finish a rectification' },
+  'reviews.rectification.followed': { zh: '登记整改进展', en: 'Follow a rectification' },
+  'reviews.rectification.listed': { zh: '列出整改事项', en: 'List a rectification' },
+  'reviews.rectification.sentBack': { zh: '退回整改事项', en: 'Send a rectification back' },
+  'reviews.rectification.verified': { zh: '核验整改事项', en: 'Verify a rectification' },
+  'reviews.review.amended': { zh: '更正民主评议的结果', en: 'Amend a closed review' },
+  'reviews.review.begun': { zh: '开始民主评议', en: 'Begin a review' },
+  'reviews.review.closed': { zh: '结束民主评议', en: 'Close a review' },
+  'reviews.review.counted': { zh: '清点互评票', en: 'Count the ballots' },
+  'reviews.review.opened': { zh: '开放投票', en: 'Open the ballot' },
+  'reviews.review.prepared': { zh: '准备民主评议', en: 'Prepare a review' },
+  'reviews.review.tallied': { zh: '录入纸质票数', en: 'Enter the tally of paper ballots' },
+  'reviews.talk.noted': { zh: '登记谈心谈话', en: 'Note a talk' },
+  'reviews.talk.removed': { zh: '删除谈心谈话登记', en: 'Remove a talk' },
+}

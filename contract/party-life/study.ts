@@ -323,3 +323,16 @@ export const listMyQuestions = operation({
   access: { self: true },
   returns: z.object({ items: z.array(Question) }),
 })
+
+export const apiTag = { name: 'study', description: '学习 / Study' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'study.collective.planned': { zh: '安排集体学习内容', en: 'Arrange what is studied together' },
+  'study.listLedgers': { zh: '查看集体学习台账', en: 'Read the ledgers of study' },
+  'study.listQuestions': { zh: '查看学习提问', en: 'Read the questions to a branch' },
+  'study.pack.published': { zh: '发布学习包', en: 'Publish a pack' },
+  'study.pack.withdrawn': { zh: '撤回学习包', en: 'Withdraw a pack' },
+  'study.question.answered': { zh: '回答学习提问', en: 'Answer a question' },
+  'study.question.asked': { zh: '提出学习问题', en: 'Ask a question' },
+}

@@ -197,3 +197,10 @@ export const verifyAudit = operation({
   returns: z.object({ begun: z.literal(true) }),
   fails: ['WITNESS_AWAY'],
 })
+
+export const apiTag = { name: 'audit', description: '审计和审计见证 / The audit and its witness' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'platform.keysChanged': { zh: '更换或删去密钥', en: 'Change or drop a key' },
+}

@@ -29,3 +29,5 @@ export const getFile = operation({
   returns: z.unknown(),
   fails: ['NOT_FOUND'],
 })
+
+export const apiTag = { name: 'files', description: '文件 / Files' }

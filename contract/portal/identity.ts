@@ -251,3 +251,5 @@ export const listWhoLooked = operation({
   access: { self: true },
   returns: z.object({ items: z.array(AuditEntry) }),
 })
+
+export const apiTag = { name: 'identity', description: '登录、岗位、设备 / Sign-in, posts and devices' }

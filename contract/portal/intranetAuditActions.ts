@@ -1,23 +1,5 @@
-/** As `auditActions.ts`, for the modules of the intranet. Nothing that the extranet loads imports this (docs/adr/0042). */
-export const innerActs: Record<string, { zh: string; en: string }> = {
-  'cadres.file.saved': { zh: '建立或更正干部档案', en: 'Open or correct a file' },
-  'cadres.fact.saved': { zh: '记入或更正干部信息', en: 'Write down or correct a fact in a file' },
-  'cadres.fact.struck': { zh: '划去一项干部信息', en: 'Strike out a fact in a file' },
-  'cadres.establishment.saved': { zh: '登记或修改单位、职位', en: 'Write down or change a unit or a position' },
-  'cadres.paper.saved': { zh: '记入或更正档案材料', en: 'Enter or correct a paper of an archive' },
-  'cadres.paper.struck': { zh: '撤出一份档案材料', en: 'Take a paper out of an archive' },
-  'cadres.scan.saved': { zh: '上传一页档案扫描件', en: 'Upload a scanned page of an archive' },
-  'cadres.age.decided': { zh: '认定出生、参加工作或入党时间', en: 'Decide a day on which papers differ' },
-  'appointments.position.abolished': { zh: '撤销职位', en: 'Abolish a position' },
-  'cadres.paper.exported': { zh: '导出干部材料', en: 'Export a paper made of files' },
-  'cadres.sealed.opened': { zh: '经两人同意开启密封部分', en: 'Open a sealed part, as two have agreed' },
-  'cadres.sealed.broken': { zh: '紧急开启密封部分', en: 'Open a sealed part in an emergency' },
-  'cadres.sealed.closed': { zh: '重新密封', en: 'Seal a part again' },
-  'judging.application.given': { zh: '把人才申报交给专家', en: 'Give an application to reviewers' },
-  'judging.application.reviewed': { zh: '写评审意见或回避', en: 'Give a verdict, or stand aside' },
-  'judging.application.decided': { zh: '审定人才评审结果', en: 'Decide on an application' },
-  'judging.reviewer.declared': { zh: '申明单位和回避关系', en: 'Declare a unit and ties' },
-  'judging.listJudged': { zh: '查看人才申报一览', en: 'Read the list of applications' },
-  'judging.getJudged': { zh: '查看一份人才申报', en: 'Read an application' },
-  'judging.listMyReviews': { zh: '查看隐名的人才申报', en: 'Read blinded applications' },
-}
+import { auditNamesOf } from '../index.ts'
+import { innerContracts } from '../intranet.ts'
+
+/** The audit log labels of the intranet's own modules. Extranet code must not import this file (docs/adr/0042). */
+export const innerActs = auditNamesOf(innerContracts)

@@ -120,3 +120,5 @@ export const removePush = operation({
   access: { self: true },
   returns: Done,
 })
+
+export const apiTag = { name: 'notifications', description: '通知 / Notifications' }

@@ -166,3 +166,5 @@ export const followHappenings = operation({
   stream: true,
   returns: Happening,
 })
+
+export const apiTag = { name: 'overview', description: '总览 / Overview' }

@@ -127,3 +127,5 @@ export const putPackedFile = operation({
     'ID_TAKEN',
   ],
 })
+
+export const apiTag = { name: 'packages', description: '托人带的交接包 / Offline transfer packages' }

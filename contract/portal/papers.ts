@@ -256,3 +256,16 @@ export const readFeed = operation({
   returns: z.unknown(),
   fails: ['NOT_FOUND', 'BUSY'],
 })
+
+export const apiTag = { name: 'papers', description: '文书、台账、年度档案、日历 / Documents, ledgers, annual archives and calendars' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'papers.getRegisterBook': { zh: '导出名册', en: 'Export a register' },
+  'papers.bindYearbook': { zh: '写出年度档案', en: 'Write the archive of a year' },
+  'papers.getDutyLedger': { zh: '导出应办事项台账', en: 'Export the ledger of duties' },
+  'papers.getFloatingList': { zh: '导出流动党员名册', en: 'Export the list of floating members' },
+  'papers.getGatheringLedger': { zh: '导出会议活动台账', en: 'Export the ledger of gatherings' },
+  'papers.getLetter': { zh: '开具党员证明信', en: 'Write a letter of membership' },
+  'papers.getPaper': { zh: '打开会议文书', en: 'Open a paper of a gathering' },
+}

@@ -229,3 +229,5 @@ const names: Readonly<Record<string, z.output<typeof Sentence>>> = {
 
 /** What people call a field. */
 export const nameOfField = (field: string): z.output<typeof Sentence> => names[field] ?? { zh: field, en: field }
+
+export const apiTag = { name: 'sync', description: '离线办理与同步 / Offline sync' }

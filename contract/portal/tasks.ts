@@ -33,3 +33,5 @@ export const listMyTasks = operation({
   access: { self: true },
   returns: z.object({ items: z.array(Task) }),
 })
+
+export const apiTag = { name: 'tasks', description: '待办 / Tasks' }

@@ -309,3 +309,17 @@ export const getReportFeed = operation({
   params: z.strictObject({ code: AreaCode }),
   fails: ['NOT_FOUND'],
 })
+
+export const apiTag = { name: 'partners', description: '系统对接、Open311、开放数据 / Partner systems, Open311 and open data' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'partners.partner.saved': { zh: '登记或修改对接系统', en: 'Register or change a connected system' },
+  'partners.key.issued': { zh: '给对接系统发密钥', en: 'Issue a key to a connected system' },
+  'partners.key.revoked': { zh: '停用对接系统的密钥', en: 'Revoke the key of a connected system' },
+  'partners.delivery.replayed': { zh: '向对接系统重新推送', en: 'Deliver to a connected system again' },
+  'partners.getGiven': { zh: '对接系统读取随手拍', en: 'A connected system reads a report' },
+  'partners.getGivenCase': { zh: '对接系统读取办件', en: 'A connected system reads a case' },
+  'partners.moveGivenCase': { zh: '对接系统办理办件', en: 'A connected system takes a step in a case' },
+  'partners.moveGiven': { zh: '对接系统办理随手拍', en: 'A connected system takes a step in a report' },
+}

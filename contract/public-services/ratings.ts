@@ -144,3 +144,5 @@ export const countRatings = operation({
   returns: z.object({ month: Month, publishedOn: Day, trail: Trail, all: RatingFigures, below: z.array(RatingFigures) }),
   fails: ['NOT_FOUND'],
 })
+
+export const apiTag = { name: 'ratings', description: '好差评和少跑路省下的钱 / Ratings and travel savings' }

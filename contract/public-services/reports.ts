@@ -278,3 +278,12 @@ export const getPublicPhoto = operation({
   returns: z.unknown(),
   fails: ['NOT_FOUND'],
 })
+
+export const apiTag = { name: 'reports', description: '随手拍 / Issue reports' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'reports.book.published': { zh: '发布派单规则', en: 'Publish the rules for assigning reports' },
+  'reports.getReport': { zh: '查看随手拍', en: 'Read a report' },
+  'reports.report.published': { zh: '公开或撤下随手拍的文字和照片', en: 'Publish words and photos of a report, or take them down' },
+}

@@ -153,3 +153,10 @@ export const listRound = operation({
     ),
   }),
 })
+
+export const apiTag = { name: 'services', description: '政务服务事项、一件事 / Service items and life events' }
+
+/** Audit log labels, by event name or operation id. */
+export const auditNames = {
+  'services.catalogue.amended': { zh: '调整事项目录', en: 'Amend the catalogue of items' },
+}

@@ -169,3 +169,5 @@ export const callTicket = operation({
   }),
   returns: Queue,
 })
+
+export const apiTag = { name: 'stations', description: '服务站和排队 / Stations and their queues' }

@@ -29,3 +29,5 @@ export const getMyTalentCard = operation({
     card: z.object({ caseId: Id, holder: z.string(), track: Sentence, validUntil: Day.nullable(), policies: z.array(Policy) }).nullable(),
   }),
 })
+
+export const apiTag = { name: 'talents', description: '人才服务卡 / Talent cards and benefits' }
