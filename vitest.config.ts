@@ -14,7 +14,7 @@ const patient = { poll: { timeout: 90_000 } }
 
 /** What `npm run check` asks of the whole house without a database: doors, words, tables, the interface. */
 const gates = [
-  'server/test/{architecture,docs,forbidden}.test.ts',
+  'server/test/{architecture,docs,forbidden,translationLoading}.test.ts',
   'server/test/compatibility/*.test.ts',
   'contract/{openapi,vocabulary}.test.ts',
   'web/shared/{styles,i18n/translations}.test.ts',

@@ -5,7 +5,7 @@
  * Seen to fail: a column `score_total`, a contract field `ranking`, a text key `streakDays`, a text 积分; and `surface`, `interface`,
  * `pointer` and `starred` do not make it fail.
  */
-import { readdirSync, readFileSync } from 'node:fs'
+import { globSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
@@ -154,7 +154,7 @@ test('in no event', () => {
 })
 
 test('in no key and no text on screen', () => {
-  const entries = [join(projectRoot, 'web/shared'), join(projectRoot, 'web/intranet/words')].flatMap((folder) =>
+  const entries = [join(projectRoot, 'web/shared'), join(projectRoot, 'web/intranet/i18n')].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((file) => /\b(zh|en)\b.*json$/.test(file))
       .flatMap((file) => [...textsOf(JSON.parse(readFileSync(join(folder, file), 'utf8')), file)]),
@@ -162,6 +162,9 @@ test('in no key and no text on screen', () => {
   expect(entries.length).toBeGreaterThan(100)
   expect(judge(entries.map(([key]) => [key, key.slice(key.indexOf('json') + 5)]))).toEqual([])
   expect(entries.filter(([, text]) => praises(text))).toEqual([])
+  const menus = globSync('web/**/{manifest,areas}.ts', { cwd: projectRoot })
+  expect(menus.length).toBeGreaterThan(40)
+  expect(menus.filter((file) => praises(readFileSync(join(projectRoot, file), 'utf8')))).toEqual([])
 })
 
 function* textsOf(value: unknown, path: string): Generator<readonly [key: string, text: string]> {

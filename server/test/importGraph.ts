@@ -11,6 +11,7 @@ export interface Import {
   /** Path of the imported file below the project, `node:…` for a built-in, undefined when it is a package's, `nowhere` when nothing is there. */
   to: string | undefined
   line: number
+  kind: 'static' | 'dynamic' | 'type'
 }
 
 const scripts = new Set(['.ts', '.tsx', '.mts', '.js', '.mjs'])
@@ -37,28 +38,30 @@ export function importsOf(home: string, files: readonly string[]): Import[] {
 }
 
 /** `import`, `export … from`, `import()` with a plain string, and `import('…').Type`. */
-function specifiersIn(path: string): { specifier: string; line: number }[] {
+function specifiersIn(path: string): Pick<Import, 'specifier' | 'line' | 'kind'>[] {
   const text = readFileSync(path, 'utf8')
   const parsed = parseSync(path, text)
   if (parsed.errors.length > 0) throw new Error(`${path}: ${parsed.errors.map((e) => e.message).join('; ')}`)
-  const found: { specifier: string; start: number }[] = []
-  for (const { moduleRequest } of parsed.module.staticImports) found.push({ specifier: moduleRequest.value, start: moduleRequest.start })
-  for (const { entries } of parsed.module.staticExports) {
+  const found: { specifier: string; start: number; kind: Import['kind'] }[] = []
+  const kindAt = (start: number): Import['kind'] => (/^\w+ type /.test(text.slice(start, start + 12)) ? 'type' : 'static')
+  for (const { moduleRequest, start } of parsed.module.staticImports)
+    found.push({ specifier: moduleRequest.value, start: moduleRequest.start, kind: kindAt(start) })
+  for (const { entries, start } of parsed.module.staticExports) {
     for (const { moduleRequest } of entries)
-      if (moduleRequest !== null) found.push({ specifier: moduleRequest.value, start: moduleRequest.start })
+      if (moduleRequest !== null) found.push({ specifier: moduleRequest.value, start: moduleRequest.start, kind: kindAt(start) })
   }
   for (const { moduleRequest } of parsed.module.dynamicImports) {
     const literal = /^(['"`])([^'"`$]+)\1$/.exec(text.slice(moduleRequest.start, moduleRequest.end))
-    if (literal?.[2] !== undefined) found.push({ specifier: literal[2], start: moduleRequest.start })
+    if (literal?.[2] !== undefined) found.push({ specifier: literal[2], start: moduleRequest.start, kind: 'dynamic' })
   }
   new Visitor({
     TSImportType(node) {
       if (node.source.type === 'Literal' && typeof node.source.value === 'string')
-        found.push({ specifier: node.source.value, start: node.start })
+        found.push({ specifier: node.source.value, start: node.start, kind: 'type' })
     },
   }).visit(parsed.program)
   const once = new Map(found.map((f) => [`${f.specifier}@${f.start}`, f]))
-  return [...once.values()].map(({ specifier, start }) => ({ specifier, line: text.slice(0, start).split('\n').length }))
+  return [...once.values()].map(({ specifier, start, kind }) => ({ specifier, kind, line: text.slice(0, start).split('\n').length }))
 }
 
 function resolve(home: string, from: string, specifier: string): string | undefined {

@@ -26,7 +26,8 @@ const sentencesIn = (words: unknown): string[] =>
   typeof words === 'string' ? [words] : Object.values(words as object).flatMap(sentencesIn)
 
 /** Sentences of its pages that are too long to be anybody else's. */
-export const innerSentences = filesBelow(projectRoot, 'web/intranet/words/zh', new Set(['.json']))
+export const innerSentences = filesBelow(projectRoot, 'web/intranet/i18n', new Set(['.json']))
+  .filter((path) => path.endsWith('.zh.json'))
   .flatMap((file) => sentencesIn(JSON.parse(readFileSync(join(projectRoot, file), 'utf8'))))
   .filter((sentence) => sentence.length >= 16)
 

@@ -5,7 +5,7 @@ import { useBranding } from '../shared/branding.tsx'
 import { useT } from '../shared/i18n.ts'
 import { LocalRules } from '../shared/localRules.ts'
 import { SessionGate } from '../shared/session.tsx'
-// What all pages share stands before what a page has of its own, and paper after both: of equal rules the last holds.
+// Shared styles come before the pages' own styles, because the last of two equal rules wins.
 import './console.css'
 import './ui/field/field.css'
 import './ui/list/list.css'
@@ -14,8 +14,6 @@ import { isCounter, Keeping } from './core/cases/counter/keeping.ts'
 import { Frame } from './frame/Frame.tsx'
 import { Looks } from './frame/Looks.tsx'
 import { Undoing } from './ui/undo.tsx'
-import './narrow.css'
-import './print.css'
 
 const FirstRun = lazy(async () => ({ default: (await import('./administration/setup/FirstRun.tsx')).FirstRun }))
 

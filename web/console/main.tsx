@@ -5,7 +5,13 @@ import zhConsole from '../shared/i18n/zh/console.json'
 import { startFace } from '../shared/start.tsx'
 import { Console } from './Console.tsx'
 import { becomeCounter, isCounter } from './core/cases/counter/keeping.ts'
+import { features } from './features.ts'
+import { registerFeatures } from './ui/navigation.ts'
+// Imported last, so that they override the pages' styles.
+import './narrow.css'
+import './print.css'
 
+registerFeatures(features)
 if (isCounter()) becomeCounter()
 startBranding()
 void startFace({
@@ -17,3 +23,7 @@ void startFace({
   }),
   page: <Console />,
 })
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ shared: typeof zhShared; console: typeof zhConsole }> {}
+}

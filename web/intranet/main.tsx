@@ -4,9 +4,15 @@ import { Console } from '../console/Console.tsx'
 import zhConsole from '../shared/i18n/zh/console.json'
 import zhShared from '../shared/i18n/zh/shared.json'
 import { startFace } from '../shared/start.tsx'
-import './pages.ts'
+import './translations.ts'
+import { features, isAvailable } from './features.ts'
+import { registerFeatures } from '../console/ui/navigation.ts'
+// Imported after the features, so that they override the pages' styles.
+import '../console/narrow.css'
+import '../console/print.css'
 import { Watermarked } from './rights/Watermark.tsx'
 
+registerFeatures(features, isAvailable)
 void startFace({
   name: 'console',
   zh: { shared: zhShared, console: zhConsole },

@@ -8,10 +8,13 @@ import { startOffline } from '../shared/offline/offline.ts'
 import { startFace } from '../shared/start.tsx'
 import { Mobile } from './Mobile.tsx'
 import { covers, holdsWords } from './portal/sync/kinds.ts'
+import { features } from './features.ts'
+import { registerMenus } from './ui/menu.ts'
 
 const Kiosk = lazy(async () => ({ default: (await import('./public-services/services/kiosk/Kiosk.tsx')).Kiosk }))
 
 if (!isKiosk) startOffline(holdsWords, covers)
+registerMenus(features)
 startBranding()
 void startFace({
   name: 'mobile',
@@ -32,4 +35,8 @@ void startFace({
 // After the first page is there: what it needs without a network is fetched in the quiet time behind it.
 if ('serviceWorker' in navigator) {
   window.addEventListener('load', () => void navigator.serviceWorker.register('/sw.js').catch(() => {}))
+}
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ shared: typeof zhShared; mobile: typeof zhMobile }> {}
 }

@@ -18,3 +18,7 @@ void startFace({
   }),
   page: <Screen />,
 })
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ shared: typeof zhShared; screen: typeof zhScreen }> {}
+}

@@ -77,3 +77,7 @@ export function Activate({ initialPhone, deviceName, onSignedIn, onBack }: Activ
     </>
   )
 }
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ activate: typeof zh }> {}
+}

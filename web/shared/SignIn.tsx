@@ -287,3 +287,7 @@ function DemoPeople({ face, busy, onChoose }: { face: SignInProps['face']; busy:
     </section>
   )
 }
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ signIn: typeof zh }> {}
+}

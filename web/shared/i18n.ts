@@ -7,6 +7,23 @@ export type Language = 'zh' | 'en'
 /** Words by name space: `shared`, and the one of the face. */
 export type Translations = Record<string, object>
 
+/** The dotted paths of the texts in a JSON object, without the plural suffixes `_one` and `_other`. */
+type Paths<T> = T extends readonly string[]
+  ? `${number}`
+  : {
+      [K in keyof T & string]: T[K] extends string ? (K extends `${infer Base}_${'one' | 'other'}` ? Base : K) : `${K}.${Paths<T[K]>}`
+    }[keyof T & string]
+
+declare global {
+  /** Every translation key. A file that adds texts extends this interface with `KeysOf<{ namespace: typeof zh }>`. */
+  interface TranslationKeys {}
+  type KeysOf<Texts> = Record<Paths<Texts>, true>
+}
+export type TranslationKey = keyof TranslationKeys
+
+/** Marks a key that is built from a run-time string, such as a code from the server. An unknown key is shown as it is. */
+export const dynamicKey = (key: `${string}.${string}`): TranslationKey => key as TranslationKey
+
 const listeners = new Set<() => void>()
 let language: Language = loadLocal('language') === 'en' ? 'en' : 'zh'
 let fetchEnglish: () => Promise<Translations> = () => Promise.resolve({})
@@ -38,7 +55,7 @@ export function addTranslations(zh: Translations, en: Translations): void {
 }
 
 /** A word that was added, in both languages. */
-export const wordsOf = (key: string): Word => ({ zh: texts.zh.get(key) ?? key, en: texts.en.get(key) ?? key })
+export const wordsOf = (key: TranslationKey): Word => ({ zh: texts.zh.get(key) ?? key, en: texts.en.get(key) ?? key })
 
 /** Changes the language at once; remembered on this device. */
 export async function setLanguage(to: Language): Promise<void> {
@@ -79,7 +96,7 @@ function textOf(key: string, values: Record<string, unknown>): string {
 }
 
 /** A word outside a component: of the pages by its key, or of a vocabulary by its value. */
-export const translate = (which: string | Word, values: Record<string, unknown> = {}): string =>
+export const translate = (which: TranslationKey | Word, values: Record<string, unknown> = {}): string =>
   typeof which === 'string' ? textOf(which, values) : which[language]
 
 /** The words: `t('screen.title')`, `t('screen.fresh', { seconds })`, `t(leaveReasons.words[reason])`. */

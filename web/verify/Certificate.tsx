@@ -10,7 +10,7 @@ import { type CertificateContent, certificateIn, type CertificateOutcome, verify
 import { Logo } from '../shared/branding.tsx'
 import { untilInWords } from '../shared/core/certificates/translations.ts'
 import { showDay } from '../shared/dates.ts'
-import { useLanguage, useT } from '../shared/i18n.ts'
+import { dynamicKey, useLanguage, useT } from '../shared/i18n.ts'
 import { useLargeText } from '../shared/appearance.ts'
 import { Judged, type Tone } from '../shared/party-life/floating/VerdictCard.tsx'
 import { Aloud } from './Aloud.tsx'
@@ -123,7 +123,9 @@ function Said({ outcome, content }: Found) {
   const t = useT()
   const elder = useLargeText()
   const language = useLanguage()
-  const [title = '', sentence = '', next = ''] = ['title', 'sentence', 'next'].map((part) => t(`certificates.outcomes.${outcome}.${part}`))
+  const [title = '', sentence = '', next = ''] = ['title', 'sentence', 'next'].map((part) =>
+    t(dynamicKey(`certificates.outcomes.${outcome}.${part}`)),
+  )
   const day = (moment: Date) => showDay(moment.toISOString(), language)
   const factsOf = ({ name, office, number, edition, issuedAt, validFrom, expiresAt, ...named }: CertificateContent): [string, string][] => [
     [t('certificates.name'), named.title],

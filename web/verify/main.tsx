@@ -40,3 +40,7 @@ void start()
 if ('serviceWorker' in navigator) {
   window.addEventListener('load', () => void navigator.serviceWorker.register('/verify-sw.js', { scope: '/verify' }).catch(() => {}))
 }
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ verify: typeof zhVerify }> {}
+}

@@ -14,7 +14,9 @@ import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { pathTo, pathToGathering, workPath } from '../ui/address.ts'
-import { areaOf, isWorkOf, kindPages, pathOf, workPages } from '../ui/areas.ts'
+import { areas } from '../ui/areas.ts'
+import { isWorkOf, kindPages, workPages } from '../ui/casePages.ts'
+import { areaOf, findPage, pageTitle, pathOf } from '../ui/navigation.ts'
 import { usePermission, usePermittedPages } from '../ui/permissions.ts'
 
 interface Goal {
@@ -73,9 +75,9 @@ export function Find({ organisationId, onClose }: FindProps) {
     .filter((page) => organisationId !== null || !pathOf(page, '').startsWith('/o/'))
     .map((page) => ({
       key: page,
-      name: t(`console.page.${page}`),
-      spelt: t(`console.find.spelt.${page}`),
-      note: t(`console.area.${areaOf(page) ?? 'today'}`),
+      name: t(pageTitle(page)),
+      spelt: findPage(page)?.keywords ?? '',
+      note: t((areaOf(page) ?? areas.today).title),
       path: pathOf(page, organisationId ?? ''),
     }))
     .filter((goal) => words === '' || `${goal.name} ${goal.spelt}`.toLowerCase().includes(words.toLowerCase()))
@@ -109,7 +111,7 @@ export function Find({ organisationId, onClose }: FindProps) {
       // It was found among the pages.
       if (key in kindPages) return []
       const name = localize(kind.words)
-      const inArea = { key, name, note: t(`console.area.${areaOf(workPages[area]) ?? 'services'}`), path: workPath(area, key) }
+      const inArea = { key, name, note: t((areaOf(workPages[area]) ?? areas.services).title), path: workPath(area, key) }
       if (!handles) return area !== 'services' && isWorkOf(true, kind) && pagesOf().includes(workPages[area]) ? [inArea] : []
       // What an agency writes down itself stands in its work area; what people ask for is applied for at the counter.
       if (agencies && begins !== null) return [inArea]
@@ -124,7 +126,7 @@ export function Find({ organisationId, onClose }: FindProps) {
   const catalogued: Goal[] = (handles && words !== '' ? (inCatalogue.data?.items ?? []) : []).map(({ code, name, example }) => ({
     key: code,
     name: localize(name),
-    note: t(example ? 'console.find.example' : 'console.page.catalogue'),
+    note: t(example ? 'console.find.example' : pageTitle('catalogue')),
     path: `/catalogue?q=${encodeURIComponent(name.zh)}&item=${code}`,
   }))
   const goals = [...organisations, ...places, ...items, ...inHere, ...asked, ...catalogued]

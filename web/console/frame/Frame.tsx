@@ -8,7 +8,7 @@ import { useNews } from '../../shared/useNews.ts'
 import { Find } from '../find/Find.tsx'
 import { OrganisationTree } from '../directory/organisations/tree/OrganisationTree.tsx'
 import { pathTo } from '../ui/address.ts'
-import { pageAt } from '../ui/areas.ts'
+import { findPage, pageAt } from '../ui/navigation.ts'
 import { Head } from './Head.tsx'
 import { usePermission, usePermittedPages } from '../ui/permissions.ts'
 import { Own } from './Own.tsx'
@@ -64,8 +64,7 @@ function Inside() {
         onFind={() => setFinding(true)}
         scope={reads ? { id: scope, open: treeOpen, onOpen: () => setTree({ open: !treeOpen, path }) } : undefined}
       />
-      {/* Counter, queue and an expert's pad go on without a network, and say so themselves. */}
-      {page !== 'counter' && page !== 'queue' && page !== 'sessions' && <TruthLine />}
+      {!findPage(page)?.worksOffline && <TruthLine />}
       {reads && treeOpen && (
         <nav className="frame-tree" aria-label={t('console.tree.title')}>
           <OrganisationTree key={post.id} rootId={post.organisationId} selectedId={scope} />

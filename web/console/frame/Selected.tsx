@@ -1,5 +1,5 @@
 /** The selected organisation: its trail and name, and the pages it has. */
-import { type ComponentType, lazy, Suspense } from 'react'
+import { Suspense } from 'react'
 import { Link, Route, Switch, useLocation } from 'wouter'
 import { getOrganisation } from '#contract/directory/organisations'
 import { showDay } from '../../shared/dates.ts'
@@ -8,42 +8,14 @@ import { LocalRules } from '../../shared/localRules.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { Loading } from '../../shared/states.tsx'
-import { ChangesPage } from '../directory/organisations/changes/ChangesPage.tsx'
-import { DutiesPage } from '../party-life/duties/DutiesPage.tsx'
 import { GatheringPage } from '../party-life/meetings/gathering/GatheringPage.tsx'
-import { GatheringsPage } from '../party-life/meetings/gatherings/GatheringsPage.tsx'
 import { StatusBadge } from '../ui/list/StatusBadge.tsx'
-import { MembersPage } from '../directory/members/MembersPage.tsx'
-import type { Organisation } from '../directory/organisations/organisation/organisation.ts'
-import { OrganisationPage } from '../directory/organisations/organisation/OrganisationPage.tsx'
-import { StudyPage } from '../party-life/study/StudyPage.tsx'
-import { ReviewsPage } from '../party-life/reviews/ReviewsPage.tsx'
-import { YearPage } from '../party-life/plans/YearPage.tsx'
 import { QueryBoundary } from '../ui/QueryBoundary.tsx'
 import { pathTo } from '../ui/address.ts'
-import { type Page, pageAt } from '../ui/areas.ts'
+import { findPage, pageAt } from '../ui/navigation.ts'
 import { usePermittedPages } from '../ui/permissions.ts'
 import { Missing } from '../ui/Missing.tsx'
 import { Tabs } from '../ui/Tabs.tsx'
-
-const shown: Partial<Record<Page, ComponentType<{ organisation: Organisation }>>> = {
-  organisation: OrganisationPage,
-  members: MembersPage,
-  admissions: lazy(async () => ({ default: (await import('../membership/admission/AdmissionsPage.tsx')).AdmissionsPage })),
-  floating: lazy(async () => ({ default: (await import('../party-life/floating/FloatingPage.tsx')).FloatingPage })),
-  dues: lazy(async () => ({ default: (await import('../membership/dues/DuesPage.tsx')).DuesPage })),
-  registers: lazy(async () => ({ default: (await import('../directory/registers/Registers.tsx')).RegistersPage })),
-  national: lazy(async () => ({ default: (await import('../membership/statistics/NationalPage.tsx')).NationalPage })),
-  statistics: lazy(async () => ({ default: (await import('../membership/statistics/StatisticsPage.tsx')).StatisticsPage })),
-  transfers: lazy(async () => ({ default: (await import('../membership/transfers/TransfersPage.tsx')).TransfersPage })),
-  changes: ChangesPage,
-  rules: lazy(async () => ({ default: (await import('../directory/provisions/RulesPage.tsx')).RulesPage })),
-  gatherings: GatheringsPage,
-  year: YearPage,
-  duties: DutiesPage,
-  reviews: ReviewsPage,
-  study: StudyPage,
-}
 
 export function Selected({ organisationId }: { organisationId: string }) {
   const t = useT()
@@ -52,8 +24,8 @@ export function Selected({ organisationId }: { organisationId: string }) {
   const { me } = useSession()
   const [path] = useLocation()
   const page = pageAt(path)
-  // Only this one has pages of its own below it.
-  const Shown = page && pagesOf().includes(page) && (page === 'floating' || path === pathTo(organisationId, page)) ? shown[page] : undefined
+  const permitted = page && pagesOf().includes(page) ? findPage(page) : undefined
+  const Shown = permitted?.hasSubpages || path === pathTo(organisationId, page) ? permitted?.component : undefined
   const request = useOperation(getOrganisation, { params: { organisationId }, query: {} })
   return (
     <QueryBoundary asked={request}>

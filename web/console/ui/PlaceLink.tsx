@@ -1,6 +1,6 @@
 import { type PlaceLinkProps, PlaceLinkTo } from '../../shared/PlaceLink.tsx'
 import { useSession } from '../../shared/session.tsx'
-import { consolePath } from './address.ts'
+import { consolePath } from './navigation.ts'
 
 /** What somebody does for themselves opens the phone's page, which a computer shows too. */
 export function PlaceLink(link: PlaceLinkProps) {

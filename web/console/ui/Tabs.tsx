@@ -1,6 +1,6 @@
 import { useLocation } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
-import { areaOf, pageAt, pathOf } from './areas.ts'
+import { areaOf, pageAt, pageTitle, pathOf } from './navigation.ts'
 import { Links } from './Links.tsx'
 import { usePermittedPages } from './permissions.ts'
 
@@ -15,7 +15,7 @@ export function Tabs({ organisationId = '' }: { organisationId?: string }) {
   const links = pages.map((page) => ({
     key: page,
     href: pathOf(page, organisationId),
-    name: t(`console.page.${page}`),
+    name: t(pageTitle(page)),
     current: page === here,
   }))
   return <Links className="tabs" label={t('console.pages')} links={links} />

@@ -1,6 +1,7 @@
 import { holds, type Permission } from '#contract/roles'
 import { useSession } from '../../shared/session.tsx'
-import { type Area, type Page, pagesFor } from './areas.ts'
+import type { Area } from './areas.ts'
+import { type PageId, pagesFor } from './navigation.ts'
 
 /** The intranet holds a copy of the tree and the roster: nobody changes them there. */
 const outsideOnly: readonly Permission[] = ['write:member', 'change:organisation', 'correct:organisation', 'approve:organisation']
@@ -16,7 +17,7 @@ export function usePermission(): (permission: Permission, organisationId?: strin
 }
 
 /** The pages of the post one acts in, of one area or of all. */
-export function usePermittedPages(): (area?: Area) => Page[] {
+export function usePermittedPages(): (area?: Area) => PageId[] {
   const may = usePermission()
   const { post } = useSession()
   return (area) => pagesFor((permission) => may(permission, post?.organisationId), post?.organisationKind, area)

@@ -9,7 +9,7 @@ import { Field } from '../../console/ui/field/Field.tsx'
 import { useToday } from '../../console/ui/field/today.ts'
 import { useUndo } from '../../console/ui/undo.tsx'
 import type { Problem } from '../../shared/client.ts'
-import { useT } from '../../shared/i18n.ts'
+import { type TranslationKey, useT } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
 import { type Fact, FileForm, lasting, named, type OfFile, question, useFactForms } from './parts.tsx'
 
@@ -24,7 +24,7 @@ interface FactFormProps {
 const optional = { optional: true } as const
 
 /** What a fact is tied to is found as an appointment finds it. */
-const ties: Partial<Record<FactKind, { name: string; words: string }>> = {
+const ties: Partial<Record<FactKind, { name: string; words: TranslationKey }>> = {
   OFFICE: { name: 'position', words: 'dossier.position' },
   KIN: { name: 'candidate', words: 'dossier.kinFile' },
 }

@@ -7,7 +7,7 @@ import type { CompiledCondition, Field, Form } from '#procedures'
 import { CaseForm } from '../../console/core/cases/CaseForm.tsx'
 import { answersInWords } from '../../shared/core/cases/said.ts'
 import { Problem } from '../../shared/client.ts'
-import { useLocalize, wordsOf } from '../../shared/i18n.ts'
+import { type TranslationKey, useLocalize, wordsOf } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 
 export type OfFile = { organisationId: string; cadreId: string }
@@ -15,7 +15,7 @@ export type Fact = ReturnsOf<typeof getCadre>['facts'][number]
 
 /** A question of a page's own, for the renderer of forms. @param key of its words */
 export const question = (
-  key: string,
+  key: TranslationKey,
   type: Field<CompiledCondition>['type'],
   more: Partial<Field<CompiledCondition>> = {},
 ): Field<CompiledCondition> => ({

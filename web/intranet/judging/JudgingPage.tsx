@@ -13,7 +13,7 @@ import { useFilters } from '../../console/ui/list/filters.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
 import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
 import type { Column } from '../../console/ui/list/Rows.tsx'
-import { useLocalize, useT } from '../../shared/i18n.ts'
+import { dynamicKey, useLocalize, useT } from '../../shared/i18n.ts'
 import { useAction, useOperation, usePagedOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 
@@ -39,7 +39,7 @@ export function JudgingPage() {
       label: t('judging.which'),
       usual: 'open',
       options: ['open', 'ended'],
-      nameOf: (each) => t(`judging.show.${each}`),
+      nameOf: (each) => t(dynamicKey(`judging.show.${each}`)),
     },
   })
   const request = usePagedOperation(listJudged, {

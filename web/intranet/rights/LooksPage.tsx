@@ -26,7 +26,7 @@ export function LooksPage() {
   const links = views.map((key) => ({ key, href: `/looks?view=${key}`, name: t(`rights.view.${key}`), current: key === view }))
   return (
     <div className="page">
-      <Links className="tabs" label={t('inner.looks')} links={links} />
+      <Links className="tabs" label={t('rights.looksTitle')} links={links} />
       {view === 'openings' ? (
         <Openings organisationId={organisationId} />
       ) : (

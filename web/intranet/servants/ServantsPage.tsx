@@ -15,7 +15,7 @@ import { StatusBadge, type Tone } from '../../console/ui/list/StatusBadge.tsx'
 import type { Column } from '../../console/ui/list/Rows.tsx'
 import { callForFile } from '../../shared/client.ts'
 import { showDay } from '../../shared/dates.ts'
-import { useLanguage, useT } from '../../shared/i18n.ts'
+import { dynamicKey, useLanguage, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useFile } from '../../shared/download.ts'
 import { Watermark } from '../rights/Watermark.tsx'
@@ -42,7 +42,7 @@ export function ServantsPage() {
       type: 'one of',
       label: t('servants.view'),
       options: Object.keys(views) as (keyof typeof views)[],
-      nameOf: (view: string) => t(`servants.views.${view}`),
+      nameOf: (view: string) => t(dynamicKey(`servants.views.${view}`)),
       usual: 'all',
       spread: true,
     },
@@ -101,7 +101,7 @@ function Quota({ lines }: { lines: Listed['quota'] }) {
           <tr>
             {['title', 'sum', 'most', 'held', 'free'].map((head) => (
               <th key={head} scope="col">
-                {t(`servants.quota.${head}`)}
+                {t(dynamicKey(`servants.quota.${head}`))}
               </th>
             ))}
           </tr>
@@ -136,7 +136,11 @@ function Standing({ servant }: { servant: Servant }) {
   const language = useLanguage()
   const [is, tone, day] = standingOf(servant, useToday())
   const { grade } = servant.next
-  return <StatusBadge tone={tone}>{t(`servants.is.${is}`, { day: day && showDay(day, language), grade: grade && t(grade) })}</StatusBadge>
+  return (
+    <StatusBadge tone={tone}>
+      {t(dynamicKey(`servants.is.${is}`), { day: day && showDay(day, language), grade: grade && t(grade) })}
+    </StatusBadge>
+  )
 }
 
 function One({ servant, onCase }: { servant: Servant; onCase: (caseId: string | undefined) => void }) {
@@ -150,7 +154,7 @@ function One({ servant, onCase }: { servant: Servant; onCase: (caseId: string | 
   if (begun !== undefined)
     return (
       <>
-        <h3>{t(`servants.begin.${begun}`)}</h3>
+        <h3>{t(dynamicKey(`servants.begin.${begun}`))}</h3>
         <Beginning
           organisationId={organisationId}
           procedure={begun}
@@ -191,7 +195,7 @@ function One({ servant, onCase }: { servant: Servant; onCase: (caseId: string | 
         ))}
         {[...main, 'servant-change', 'servant-resignation'].map((code) => (
           <Button key={code} type={main.includes(code) ? 'primary' : 'default'} onClick={() => begin(code)}>
-            {t(`servants.begin.${code}`)}
+            {t(dynamicKey(`servants.begin.${code}`))}
           </Button>
         ))}
         {trialUntil === null && (

@@ -25,7 +25,7 @@ import { Icon } from '../ui/Icon.tsx'
 
 import { Page } from '../ui/Page.tsx'
 import { ReadAloud } from '../ui/ReadAloud.tsx'
-import { workOf } from '../routes.ts'
+import { workTabOf } from '../ui/workTab.ts'
 import { StudyRow } from '../party-life/study/StudyRow.tsx'
 import { DutyCard } from './DutyCard.tsx'
 import { dutyWords } from './dutyWords.ts'
@@ -71,7 +71,7 @@ export function Home() {
           <Behind organisationId={post.organisationId} most={mostBehind} />
         </Suspense>
       )}
-      {desk && workOf({ me, post })?.href === '/meetings' && <Desk />}
+      {desk && workTabOf({ me, post })?.href === '/meetings' && <Desk />}
       {me.member !== null && (
         <Suspense fallback={null}>
           <Away />

@@ -1,3 +1,9 @@
+import '../directory/members/translations.ts'
+import '../core/cases/translations.ts'
+import '../portal/identity/translations.ts'
+import '../portal/sync/translations.ts'
+import '../portal/papers/translations.ts'
+
 export { GroupsPage } from '../directory/members/GroupsPage.tsx'
 export { Agreements } from '../portal/identity/me/Agreements.tsx'
 export { Attendance } from '../portal/identity/me/Attendance.tsx'

@@ -1,3 +1,6 @@
+import '../party-life/plans/translations.ts'
+import '../party-life/meetings/translations.ts'
+
 export { Code } from '../party-life/meetings/meeting/Code.tsx'
 export { Exemptions } from '../party-life/meetings/meeting/Exemptions.tsx'
 export { Leave } from '../party-life/meetings/meeting/Leave.tsx'

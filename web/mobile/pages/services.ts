@@ -1,3 +1,8 @@
+import '../directory/agencies/translations.ts'
+import '../directory/registers/translations.ts'
+import '../core/cases/translations.ts'
+import '../public-services/services/translations.ts'
+
 export { Agencies } from '../directory/agencies/Agencies.tsx'
 export { Exhibit, Hall, Halls } from '../directory/registers/Halls.tsx'
 export { News } from '../core/cases/news/News.tsx'

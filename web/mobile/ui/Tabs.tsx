@@ -2,13 +2,13 @@
 import { Link, useLocation } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
 import { useSession } from '../../shared/session.tsx'
-import { workOf } from '../routes.ts'
+import { workTabOf } from './workTab.ts'
 import { Icon } from './Icon.tsx'
 
 export function Tabs() {
   const t = useT()
   const [path] = useLocation()
-  const work = workOf(useSession())
+  const work = workTabOf(useSession())
   const tabs = [
     { href: '/', icon: 'home', name: 'today' },
     { href: '/services', icon: 'write', name: 'services' },

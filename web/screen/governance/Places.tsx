@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react'
-import { useT } from '../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../shared/i18n.ts'
 import type { Place } from '../../shared/directory/maps/places.ts'
 import { Empty } from '../../shared/states.tsx'
 import { mostTiles, TileMap } from '../overview/TileMap.tsx'
@@ -79,7 +79,9 @@ function Tile({ child, place, line, size }: { child: Child; place: Place | undef
       style={place && { gridRow: place.row, gridColumn: `${place.column} / span 2` }}
       data-area={child.area?.code}
     >
-      <span className="tile-name">{place === undefined ? (child.area?.name ?? child.shortName) : t(`screen.place.${place.code}`)}</span>
+      <span className="tile-name">
+        {place === undefined ? (child.area?.name ?? child.shortName) : t(dynamicKey(`screen.place.${place.code}`))}
+      </span>
       <span className="tile-figure">
         <b style={size}>{inDigits(open)}</b>
       </span>

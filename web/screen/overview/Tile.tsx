@@ -1,4 +1,4 @@
-import { useT } from '../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../shared/i18n.ts'
 import { Way } from '../steer/Way.tsx'
 import { attendanceShare, count, dutyShare, percent, shadeOf } from './figures.ts'
 import type { Figure, Measures, Overview } from './figures.ts'
@@ -16,7 +16,7 @@ interface TileProps {
 export function Tile({ child, place, figure, moved }: TileProps) {
   const t = useT()
   const { measures } = child
-  const name = place === undefined ? child.shortName : t(`screen.place.${place.code}`)
+  const name = place === undefined ? child.shortName : t(dynamicKey(`screen.place.${place.code}`))
   return (
     <Way
       to={`/o/${child.organisationId}`}

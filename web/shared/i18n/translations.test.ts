@@ -9,8 +9,9 @@ import { describe, expect, test } from 'vitest'
 
 const web = fileURLToPath(new URL('../..', import.meta.url))
 /** The Chinese file of each namespace. The English one has `en` in place of `zh` in its path. */
-const chineseFiles = globSync(['intranet/words/zh/*.json', 'shared/i18n/zh/*.json', 'shared/**/i18n/*.zh.json'], { cwd: web })
-const files = chineseFiles.map((path) => basename(path).replace(/\..*/, ''))
+const chineseFiles = globSync(['intranet/i18n/*.zh.json', 'shared/i18n/zh/*.json', 'shared/**/i18n/*.zh.json'], { cwd: web })
+const namespaceOf = (path: string) => basename(path).replace(/\..*/, '')
+const namespaces = [...new Set(chineseFiles.map(namespaceOf))]
 
 /** Leaves of the words: key → text. Lists count as one leaf a place. */
 function leaves(value: unknown, prefix: string): [string, string][] {
@@ -19,7 +20,7 @@ function leaves(value: unknown, prefix: string): [string, string][] {
 }
 
 const read = (language: 'zh' | 'en', file: string) =>
-  new Map(leaves(JSON.parse(readFileSync(join(web, (chineseFiles[files.indexOf(file)] ?? '').replace(/\bzh\b/, language)), 'utf8')), file))
+  new Map(leaves(JSON.parse(readFileSync(join(web, file.replace(/\bzh\b/, language)), 'utf8')), namespaceOf(file)))
 
 const sources = readdirSync(web, { recursive: true, encoding: 'utf8' })
   .filter((path) => /\.tsx?$/.test(path) && !/^(dist|e2e|intranet.dist)\b|\.test\./.test(path))
@@ -30,7 +31,7 @@ const withoutComments = (text: string) => text.replaceAll(/\/\*[\s\S]*?\*\/|(?<!
 /** Keys asked for: whole ones, and beginnings where the rest is filled in. A key is any literal that begins with a name space. */
 const asked = new Set<string>()
 const begun = new Set<string>()
-const isKey = (literal: string) => files.some((file) => literal.startsWith(`${file}.`))
+const isKey = (literal: string) => namespaces.some((namespace) => literal.startsWith(`${namespace}.`))
 for (const { text } of sources) {
   const code = withoutComments(text)
   for (const [, key = ''] of code.matchAll(/['"`](\w+(?:\.\w+)+)['"`]/g)) if (isKey(key)) asked.add(key)
@@ -43,7 +44,7 @@ const isAsked = (key: string) =>
   [...begun].some((beginning) => key.startsWith(beginning)) ||
   [...asked].some((whole) => key.startsWith(`${whole}.`))
 
-describe.each(files)('words of %s', (file) => {
+describe.each(chineseFiles)('words of %s', (file) => {
   const zh = read('zh', file)
   const en = read('en', file)
   const keys = (words: Map<string, string>) => [...new Set([...words.keys()].map(plural))].sort()
@@ -68,7 +69,7 @@ describe.each(files)('words of %s', (file) => {
 })
 
 test('every word a page asks for is there', () => {
-  const all = new Set(files.flatMap((file) => [...read('zh', file).keys()].map(plural)))
+  const all = new Set(chineseFiles.flatMap((file) => [...read('zh', file).keys()].map(plural)))
   const branches = new Set([...all].flatMap((key) => key.split('.').map((_, n, parts) => parts.slice(0, n).join('.'))))
   expect([...asked].filter((key) => !all.has(key) && !branches.has(key))).toEqual([])
   expect([...begun].filter((beginning) => ![...all].some((key) => key.startsWith(beginning)))).toEqual([])
@@ -84,5 +85,7 @@ test('no page has Chinese of its own: all words come from the lists', () => {
         .map((line) => `${path}: ${line.trim()}`),
     )
     .filter((line) => /\p{Script=Han}/u.test(line) && !line.includes("'中文'"))
+    // Menu titles are needed before a feature's translations load, so manifests hold them in both languages.
+    .filter((line) => !/(manifest|areas)\.ts: .*\b(zh|keywords): /.test(line))
   expect(own).toEqual([])
 })

@@ -5,15 +5,16 @@ import { activationStates, issueActivationCodes, listActivationPeople, listActiv
 import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { roleNames } from '#contract/roles'
 import { showMoment } from '../../../shared/dates.ts'
-import { type Language, useLanguage, useT, type translate } from '../../../shared/i18n.ts'
+import { type Language, type translate, type TranslationKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { pageTitle } from '../../ui/navigation.ts'
 import { ResetForm } from './ResetForm.tsx'
 import { type Issued, Slips } from './Slips.tsx'
-import './translations.ts'
+import './activation.css'
 
 type Person = ReturnsOf<typeof listActivationPeople>['items'][number]
 type State = Person['state']
@@ -31,7 +32,7 @@ interface RowTools {
   language: Language
   chosen: string[]
   setChosen: (ids: string[]) => void
-  action: (words: string, onClick: () => void) => ReactNode
+  action: (words: TranslationKey, onClick: () => void) => ReactNode
   issue: (body: BodyIn<typeof issueActivationCodes>) => void
   setResetting: (person: Person) => void
 }
@@ -115,7 +116,7 @@ function People({ onIssued }: { onIssued: (issued: Issued) => void }) {
     setFoundNobody(false)
   }
 
-  const action = (words: string, onClick: () => void) => (
+  const action = (words: TranslationKey, onClick: () => void) => (
     <Button type="link" size="small" disabled={busy} onClick={onClick}>
       {t(words)}
     </Button>
@@ -181,7 +182,7 @@ function People({ onIssued }: { onIssued: (issued: Issued) => void }) {
             <Empty text={t('activation.empty')} />
           ) : (
             <Rows
-              label={t('console.page.activation')}
+              label={t(pageTitle('activation'))}
               columns={columns}
               rows={items}
               idOf={({ id }) => id}

@@ -82,7 +82,7 @@ function NewImport() {
               value={register?.code ?? ''}
               none={t('imports.choose')}
               options={registers.map(({ code }) => code)}
-              nameOf={(code) => t(registers.find((each) => each.code === code)?.words ?? code)}
+              nameOf={(code) => t(registers.find((each) => each.code === code)?.words ?? { zh: code, en: code })}
               onChoose={(variant) => address.set({ variant })}
             />
           </Field>

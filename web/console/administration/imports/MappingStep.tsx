@@ -137,7 +137,7 @@ function SheetMapping({ sheet, fields, onChange }: SheetMappingProps) {
                   value={column.field ?? ''}
                   none={t('imports.mapping.none')}
                   options={fields.map(({ key }) => key)}
-                  nameOf={(key) => `${t(fieldOf(key)?.heading ?? key)}${fieldOf(key)?.required === true ? ' *' : ''}`}
+                  nameOf={(key) => `${t(fieldOf(key)?.heading ?? { zh: key, en: key })}${fieldOf(key)?.required === true ? ' *' : ''}`}
                   onChoose={(key) => mapColumn(column.index, key ?? null)}
                 />
               ),

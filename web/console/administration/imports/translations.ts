@@ -4,3 +4,7 @@ import en from '../../../shared/administration/imports/i18n/imports.en.json'
 import zh from '../../../shared/administration/imports/i18n/imports.zh.json'
 
 addTranslations({ imports: zh }, { imports: en })
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ imports: typeof zh }> {}
+}

@@ -6,7 +6,7 @@ import { type ChecklistItem, checklistItems, checklistStates, finishSetup } from
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { pathOf } from '../../ui/areas.ts'
+import { pathOf } from '../../ui/navigation.ts'
 import { usePermittedPages } from '../../ui/permissions.ts'
 import type { Checklist } from './Settings.tsx'
 

@@ -11,10 +11,12 @@ import { setLanguage, useLanguage, useT, wordsOf } from '../../../shared/i18n.ts
 import { useOperation, useAsyncAction } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { useToday } from '../../ui/field/today.ts'
+import { pageTitle } from '../../ui/navigation.ts'
 import { AdministratorFields, offeredRoles } from './AdministratorFields.tsx'
 import { LogoPicker } from './LogoPicker.tsx'
 import { type Area, TopFields } from './TopFields.tsx'
 import { steps, Wizard } from './Wizard.tsx'
+import './translations.ts'
 
 type Organisation = BodyOf<typeof initialise>['organisation']
 
@@ -122,7 +124,7 @@ export function FirstRun({ token }: { token: string }) {
     <main className="first-run">
       <header className="apart">
         <h1>
-          <Logo size={40} /> {t('console.page.setup')}
+          <Logo size={40} /> {t(pageTitle('setup'))}
         </h1>
         <Button lang={other} onClick={() => void setLanguage(other)}>
           {t('console.language.other')}

@@ -8,7 +8,7 @@ import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useAddress } from '../../ui/address.ts'
-import { type Page, pathOf } from '../../ui/areas.ts'
+import { type PageId, pageTitle, pathOf } from '../../ui/navigation.ts'
 import { usePermittedPages } from '../../ui/permissions.ts'
 import { useMayImport } from '../imports/ImportButton.tsx'
 import { ImportFlow } from '../imports/ImportFlow.tsx'
@@ -27,7 +27,7 @@ const imports: Partial<Record<Step, ImportKind>> = {
 }
 
 /** The pages on which the rest of a step is done. */
-const relatedPages: Partial<Record<Step, readonly Page[]>> = {
+const relatedPages: Partial<Record<Step, readonly PageId[]>> = {
   administrators: ['places'],
   sms: ['activation'],
   organisations: ['organisation'],
@@ -92,7 +92,7 @@ export function SetupPage() {
                   ?.filter((page) => pages.includes(page))
                   .map((page) => (
                     <Button key={page} type="link" onClick={() => navigate(pathOf(page, organisationId))}>
-                      {t('setup.openPage', { page: t(`console.page.${page}`) })}
+                      {t('setup.openPage', { page: t(pageTitle(page)) })}
                     </Button>
                   ))}
               </div>

@@ -2,7 +2,7 @@
 import { Steps } from 'antd'
 import type { ReactNode } from 'react'
 import { useT } from '../../../shared/i18n.ts'
-import './translations.ts'
+import './setup.css'
 
 export const steps = [
   'top',

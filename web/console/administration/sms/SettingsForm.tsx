@@ -4,7 +4,7 @@ import { useId, useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { type getSmsSettings, putSmsSettings, registeredTemplates, removeSmsSettings, smsProviders } from '#contract/administration/sms'
 import { type RegisteredTemplate, smsTemplates, smsTexts } from '#contract/administration/smsTemplates'
-import { useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 
 type Overview = ReturnsOf<typeof getSmsSettings>
@@ -117,7 +117,7 @@ export function SettingsForm({ params, overview: { settings, site } }: { params:
         <div className="sms-fields">
           {field('endpoint', t('sms.endpoint'), t(`sms.endpointHint.${provider}`))}
           {field('certificateSha256', t('sms.certificate'), t('sms.certificateHint'))}
-          {forms[provider].fields.map((name) => field(name, t(`sms.fields.${provider}.${name}`)))}
+          {forms[provider].fields.map((name) => field(name, t(dynamicKey(`sms.fields.${provider}.${name}`))))}
         </div>
         <Flex vertical gap={12}>
           {provider !== 'GATEWAY' && (

@@ -10,6 +10,7 @@ import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { SettingsForm } from './SettingsForm.tsx'
+import './sms.css'
 import './translations.ts'
 
 export function SmsSettings() {

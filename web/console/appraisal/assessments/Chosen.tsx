@@ -11,7 +11,6 @@ import { Choice } from '../../ui/field/Choice.tsx'
 import { pathTo, useAddress } from '../../ui/address.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import './translations.ts'
 
 export interface Chosen {
   assessment: z.output<typeof Assessment>

@@ -4,3 +4,7 @@ import en from '../../../shared/appraisal/assessments/i18n/chosen.en.json'
 import zh from '../../../shared/appraisal/assessments/i18n/chosen.zh.json'
 
 addTranslations({ chosen: zh }, { chosen: en })
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ chosen: typeof zh }> {}
+}

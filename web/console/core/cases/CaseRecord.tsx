@@ -35,6 +35,7 @@ import { Facts } from '../../ui/list/Facts.tsx'
 import { Beginning } from './Beginning.tsx'
 import { Steps } from './Steps.tsx'
 import { Unsealing } from './Unsealing.tsx'
+import './translations.ts'
 
 const ReportRecord = lazy(async () => ({ default: (await import('../../public-services/reports/ReportRecord.tsx')).ReportRecord }))
 const AdmissionRecord = lazy(async () => ({ default: (await import('../../membership/admission/AdmissionsPage.tsx')).AdmissionRecord }))

@@ -12,6 +12,7 @@ import { useAddress } from '../../ui/address.ts'
 import { useMayBegin } from '../../ui/permissions.ts'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import './translations.ts'
 
 type Row = ReturnsOf<typeof listCases>['items'][number]
 

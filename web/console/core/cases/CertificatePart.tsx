@@ -62,7 +62,7 @@ export function CertificatePart({ organisationId, whole }: { organisationId: str
 const words = {
   reissue: { why: 'certificates.reissueWhy', means: 'certificates.reissueMeans', sure: 'certificates.reissueSure' },
   takeBack: { why: 'certificates.takeBackWhy', means: 'certificates.takeBackMeans', sure: 'certificates.takeBackSure' },
-}
+} as const
 
 function Why({ act, params, onClose }: { act: Act; params: { organisationId: string; caseId: string }; onClose: () => void }) {
   const t = useT()

@@ -12,7 +12,8 @@ import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { pathOf, workPages } from '../../ui/areas.ts'
+import { workPages } from '../../ui/casePages.ts'
+import { pageTitle, pathOf } from '../../ui/navigation.ts'
 import { Facts } from '../../ui/list/Facts.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import type { Column } from '../../ui/list/Rows.tsx'
@@ -26,12 +27,12 @@ export function News() {
   const columns = useColumns()
   return (
     <ListPage
-      label={t('console.page.news')}
+      label={t(pageTitle('news'))}
       asked={request}
       empty={t('console.cases.noNews')}
       columns={columns}
       idOf={({ id }) => id}
-      beside={{ shown: (id) => ({ title: t('console.page.news'), body: <Reading id={id} /> }) }}
+      beside={{ shown: (id) => ({ title: t(pageTitle('news')), body: <Reading id={id} /> }) }}
     />
   )
 }

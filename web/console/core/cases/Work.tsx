@@ -11,7 +11,7 @@ import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { isWorkOf, kindPages } from '../../ui/areas.ts'
+import { isWorkOf, kindPages } from '../../ui/casePages.ts'
 import { Links } from '../../ui/Links.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
@@ -20,6 +20,7 @@ import type { Column } from '../../ui/list/Rows.tsx'
 import { Beginning } from './Beginning.tsx'
 import { CaseRecord } from './CaseRecord.tsx'
 import { listedIn, useCaseColumns } from './CaseTable.tsx'
+import './translations.ts'
 
 type Row = ReturnsOf<typeof listCases>['items'][number]
 type Kind = ReturnsOf<typeof listProcedures>['items'][number]

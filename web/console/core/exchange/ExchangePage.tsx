@@ -202,3 +202,7 @@ function Pairing({ now }: Shown) {
     </section>
   )
 }
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ exchange: typeof zh }> {}
+}

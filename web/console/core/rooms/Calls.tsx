@@ -1,7 +1,7 @@
 import { useLocation } from 'wouter'
 import { Ringing } from '../../../shared/core/rooms/Ringing.tsx'
 import { useSession } from '../../../shared/session.tsx'
-import { consolePath } from '../../ui/address.ts'
+import { consolePath } from '../../ui/navigation.ts'
 
 /** Calls that come in on the console. */
 export function Calls() {

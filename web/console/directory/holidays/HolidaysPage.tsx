@@ -9,7 +9,7 @@ import { useSession } from '../../../shared/session.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { useAddress } from '../../ui/address.ts'
 import { ScheduleForm } from './ScheduleForm.tsx'
-import './translations.ts'
+import './holidays.css'
 import { YearCalendar } from './YearCalendar.tsx'
 
 export function HolidaysPage() {

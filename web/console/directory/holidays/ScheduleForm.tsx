@@ -3,7 +3,7 @@ import { Alert, Button, Input } from 'antd'
 import { useState } from 'react'
 import { putHolidaySchedule } from '#contract/directory/holidays'
 import { type HolidaySchedule, holidayScheduleProblems, parseHolidayNotice } from '#rules'
-import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { type TranslationKey, useLocalize, useT } from '../../../shared/i18n.ts'
 import { refreshInstallation } from '../../../shared/installation.ts'
 import { useAction } from '../../../shared/query.ts'
 import { DayField } from '../../ui/field/DayField.tsx'
@@ -100,7 +100,7 @@ function HolidayRows({ holidays, onChange }: { holidays: Holidays; onChange: (ho
       <h2>{t('holidays.daysOff')}</h2>
       {holidays.map((holiday, index) => {
         const set = (part: Partial<typeof holiday>) => onChange(holidays.with(index, { ...holiday, ...part }))
-        const label = (key: string) => ({ 'aria-label': `${t(key)} ${index + 1}`, placeholder: t(key) })
+        const label = (key: TranslationKey) => ({ 'aria-label': `${t(key)} ${index + 1}`, placeholder: t(key) })
         return (
           <div key={index} className="holiday-row">
             <Input {...label('holidays.name')} value={holiday.name} maxLength={20} onChange={({ target }) => set({ name: target.value })} />

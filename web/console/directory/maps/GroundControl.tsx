@@ -9,6 +9,7 @@ import { useSession } from '../../../shared/session.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { FileText } from './FileText.tsx'
 import './map.css'
+import './translations.ts'
 
 /** @param organisationId empty for that of the post */
 export function GroundControl({ organisationId, ...field }: GroundProps & { organisationId: string }) {

@@ -1,7 +1,8 @@
 import { Button } from 'antd'
 import { listMembers, mobilities, stages } from '#contract/directory/members'
+import { pageTitle } from '../../ui/navigation.ts'
 import { isBranch, type Organisation } from '../organisations/organisation/organisation.ts'
-import { useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
@@ -47,7 +48,7 @@ function Members({ organisation }: { organisation: Organisation }) {
       label: t('console.members.sort'),
       usual: 'name',
       options: ['name', 'joinedOn'],
-      nameOf: (each) => t(`console.members.sortBy.${each}`),
+      nameOf: (each) => t(dynamicKey(`console.members.sortBy.${each}`)),
     },
   })
   const request = usePagedOperation(listMembers, { params: { organisationId: organisation.id }, query: { ...filters.chosen, limit: 100 } })
@@ -55,7 +56,7 @@ function Members({ organisation }: { organisation: Organisation }) {
   const writes = may('write:member') && isBranch(organisation) && organisation.dissolvedOn === null
   return (
     <ListPage
-      label={t('console.page.members')}
+      label={t(pageTitle('members'))}
       filters={filters}
       asked={request}
       empty={t(filters.narrowed ? 'console.members.noneFound' : 'console.members.empty')}

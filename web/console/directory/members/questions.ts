@@ -1,7 +1,7 @@
 import { contacts, genders, type MemberDate, memberships, mobilities, stages, standingItems } from '#contract/directory/members'
 import { listChildOrganisations } from '#contract/directory/organisations'
 import { showMonthOnly } from '../../../shared/dates.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import type { Named, Question, Questions } from '../../../shared/questions.ts'
 import { useOperation } from '../../../shared/query.ts'
 import type { Draft } from '../../ui/field/draft.ts'
@@ -23,7 +23,7 @@ export function useMemberQuestions(
   const isCorrection = onRecord !== null && standingItems.some((item) => input[item] !== onRecord[item])
   const text = (name: keyof Input, longest: number, wide = false): Question<Input> => ({
     type: 'text',
-    label: t(`console.member.${name}`),
+    label: t(dynamicKey(`console.member.${name}`)),
     longest,
     wide,
   })
@@ -32,7 +32,11 @@ export function useMemberQuestions(
     const month = onRecord !== null && input[name] === onRecord[name] ? showMonthOnly(onRecord, name, language) : undefined
     return { type: 'day', label: t(`console.member.${name}`), ...(month !== undefined && { hint: t('memberDates.monthOnly', { month }) }) }
   }
-  const choice = (name: keyof Input, named: Named): Question<Input> => ({ type: 'one of', label: t(`console.member.${name}`), ...named })
+  const choice = (name: keyof Input, named: Named): Question<Input> => ({
+    type: 'one of',
+    label: t(dynamicKey(`console.member.${name}`)),
+    ...named,
+  })
   return [
     {
       title: t('console.member.person'),

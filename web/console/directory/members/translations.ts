@@ -1,9 +1,11 @@
 import { educations, ethnicities } from '#contract/codes'
 import { addTranslations, useT } from '../../../shared/i18n.ts'
+import consoleEn from '../../../shared/directory/members/i18n/console.en.json'
+import consoleZh from '../../../shared/directory/members/i18n/console.zh.json'
 import en from '../../../shared/directory/members/i18n/memberDates.en.json'
 import zh from '../../../shared/directory/members/i18n/memberDates.zh.json'
 
-addTranslations({ memberDates: zh }, { memberDates: en })
+addTranslations({ memberDates: zh, console: consoleZh }, { memberDates: en, console: consoleEn })
 
 /** The words for the codes; an unknown code is shown as it is. */
 export function useCodeWords() {
@@ -12,4 +14,8 @@ export function useCodeWords() {
     ethnicity: (code: string) => t(ethnicities.words[code] ?? { zh: code, en: code }),
     education: (code: string) => t(educations.words[code] ?? { zh: code, en: code }),
   }
+}
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ memberDates: typeof zh; console: typeof consoleZh }> {}
 }

@@ -79,3 +79,7 @@ export function ConfirmListed({ organisation, rules }: { organisation: Organisat
     </>
   )
 }
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ ruleDefaults: typeof zh }> {}
+}

@@ -1,10 +1,11 @@
 /** 规则: every rule as it reads here today, and what this province, prefecture or county has laid down itself. */
 import { listRules } from '#contract/directory/provisions'
 import { paramsInWords } from '#rules'
-import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type Column } from '../../ui/list/Rows.tsx'
+import { pageTitle } from '../../ui/navigation.ts'
 import type { Organisation } from '../organisations/organisation/organisation.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
@@ -22,7 +23,7 @@ export function RulesPage({ organisation }: { organisation: Organisation }) {
       label: t('console.rules.which'),
       usual: 'open',
       options: ['open', 'unconfirmed', 'own', 'all'],
-      nameOf: (each) => t(each === 'unconfirmed' ? 'ruleDefaults.unconfirmed' : `console.rules.show.${each}`),
+      nameOf: (each) => t(each === 'unconfirmed' ? 'ruleDefaults.unconfirmed' : dynamicKey(`console.rules.show.${each}`)),
     },
   })
   const { which, words = '' } = filters.chosen
@@ -33,7 +34,7 @@ export function RulesPage({ organisation }: { organisation: Organisation }) {
   )
   return (
     <ListPage
-      label={t('console.page.rules')}
+      label={t(pageTitle('rules'))}
       filters={filters}
       note={t('console.rules.note')}
       totals={request.data && t('ruleDefaults.count', { count: request.data.items.filter(isUnconfirmed).length })}

@@ -18,6 +18,7 @@ import { usePermission } from '../../ui/permissions.ts'
 import { useUndo } from '../../ui/undo.tsx'
 import { Facts } from '../../ui/list/Facts.tsx'
 import { type Entry, fieldsOf, type Register } from './register.ts'
+import './translations.ts'
 
 interface EntryProps {
   organisationId: string

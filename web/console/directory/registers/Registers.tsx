@@ -12,6 +12,7 @@ import { useSession } from '../../../shared/session.tsx'
 import { useFile } from '../../../shared/download.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { pageTitle } from '../../ui/navigation.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -76,7 +77,7 @@ function One({ organisationId, registers }: { organisationId: string; registers:
   const filters = useFilters({
     register: {
       type: 'one of',
-      label: t('console.page.registers'),
+      label: t(pageTitle('registers')),
       options: registers.map(({ code }) => code),
       nameOf: (code) => localize(registers.find((each) => each.code === code)?.words ?? { zh: '', en: '' }),
       usual: registers[0]?.code ?? '',

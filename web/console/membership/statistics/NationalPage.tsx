@@ -18,6 +18,7 @@ import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation, useAsyncAction } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 import { SheetChoice } from '../../ui/field/SheetChoice.tsx'
+import { pageTitle } from '../../ui/navigation.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useUndo } from '../../ui/undo.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
@@ -27,7 +28,7 @@ import type { Column } from '../../ui/list/Rows.tsx'
 import { MemberPane } from '../../directory/members/MemberPane.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { RosterFiles } from './RosterFiles.tsx'
-import './translations.ts'
+import './statistics.css'
 
 type Differences = ReturnsOf<typeof listDifferences>
 type Difference = Differences['items'][number]
@@ -44,7 +45,7 @@ export function NationalPage({ organisation: { id: organisationId } }: { organis
   const first = request.data?.pages[0]
   return (
     <ListPage
-      label={t('console.page.national')}
+      label={t(pageTitle('national'))}
       filters={filters}
       asked={request}
       empty={t(first?.uploaded ? 'statistics.national.alike' : 'statistics.national.none')}

@@ -27,7 +27,7 @@ import { Listing } from '../../ui/list/Listing.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { Tables, wordsOf } from './Tables.tsx'
-import './translations.ts'
+import './statistics.css'
 
 type Year = z.output<typeof Statistics>
 interface Params {

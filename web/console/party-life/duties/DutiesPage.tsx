@@ -1,7 +1,7 @@
 import { Button } from 'antd'
 import type { ReactNode } from 'react'
 import { dutyStates, listDuties, summariseDuties } from '#contract/party-life/duties'
-import { useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { periodInYear } from '../../../shared/period.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useRuleName } from '../../../shared/party-life/duties/ruleName.ts'
@@ -11,6 +11,7 @@ import { SplitView } from '../../ui/list/SplitView.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
+import { pageTitle } from '../../ui/navigation.ts'
 import { useDutyColumns } from './columns.tsx'
 import { DutyPane } from './DutyPane.tsx'
 import { Summary } from './Summary.tsx'
@@ -48,7 +49,7 @@ function Duties({ organisation, other }: { organisation: Organisation; other: Re
       label: t('console.duties.reach'),
       usual: organisation.children > 0 ? 'below' : 'own',
       options: ['own', 'below'],
-      nameOf: (each) => t(`console.duties.${each}`),
+      nameOf: (each) => t(dynamicKey(`console.duties.${each}`)),
     },
     state: {
       type: 'one of',
@@ -79,7 +80,7 @@ function Duties({ organisation, other }: { organisation: Organisation; other: Re
   const columns = useDutyColumns(chosen.reach === 'below')
   return (
     <ListPage
-      label={t('console.page.duties')}
+      label={t(pageTitle('duties'))}
       above={
         <QueryBoundary asked={summary}>
           {({ items }) => (

@@ -3,10 +3,11 @@ import { CaretDownOutlined } from '@ant-design/icons'
 import { Select } from 'antd'
 import { type ReactNode, useState } from 'react'
 import { getArea, listChildAreas, searchAreas } from '#contract/directory/areas'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { isInProvince, useRegion } from '../../../shared/installation.ts'
 import { otherProvinces } from '../../../shared/provinces.ts'
 import { useOperation } from '../../../shared/query.ts'
+import './translations.ts'
 
 export interface Area {
   /** Twelve digits here, six for another province. */
@@ -39,11 +40,11 @@ export function AreaField({ code, name, onArea, placeholder, onlyHere = false, .
   const below = useOperation(listChildAreas, { params: { code: served?.code ?? '' } }, { enabled: served !== undefined })
   const known = useOperation(getArea, { params: { code: (code ?? '').padEnd(12, '0') } }, { enabled: isInProvince(code ?? '') && !name })
   const outside = (onlyHere ? [] : otherProvinces())
-    .map((value) => ({ value, label: t(`console.floating.province.${value.slice(0, 2)}`), above: '' }))
+    .map((value) => ({ value, label: t(dynamicKey(`console.floating.province.${value.slice(0, 2)}`)), above: '' }))
     .filter(({ label }) => label.toLowerCase().includes(words.toLowerCase()))
   const first = served === undefined ? region?.divisions.map((area) => ({ ...area, trail: [] })) : below.data?.items
   const areas: { code: string; name: string; trail: { name: string }[] }[] = (words === '' ? first : found.data?.items) ?? []
-  const province = region && (language === 'zh' ? region.province.name : t(`console.floating.province.${region.province.code}`))
+  const province = region && (language === 'zh' ? region.province.name : t(dynamicKey(`console.floating.province.${region.province.code}`)))
   const inside = areas.map((area) => ({
     value: area.code,
     label: area.name,

@@ -5,6 +5,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { Empty, Loading } from '../../../shared/states.tsx'
 import { pathTo } from '../../ui/address.ts'
 import { Links } from '../../ui/Links.tsx'
+import { pageTitle } from '../../ui/navigation.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { Missing } from '../../ui/Missing.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
@@ -37,7 +38,7 @@ export function FloatingPage({ organisation }: { organisation: Organisation }) {
   const Shown = section === undefined ? undefined : bodies[section]
   return (
     <div className="floating">
-      <h2 className="unseen">{t('console.page.floating')}</h2>
+      <h2 className="unseen">{t(pageTitle('floating'))}</h2>
       <Links
         className="views"
         label={t('console.floating.parts')}

@@ -1,6 +1,6 @@
 /** The flows as arcs on the tile map. The same stands in words in the table beside it. */
 import { useId } from 'react'
-import { useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { type Amount, type Arc, isSome, pairOf, pictureWidth, type Tile } from './flowMap.ts'
 import { useDivisionName } from './words.ts'
 
@@ -24,7 +24,7 @@ export function FlowMap({ tiles, arcs, height, label, marked }: FlowMapProps) {
     spot === 'rest'
       ? t('console.floating.flows.rest')
       : spot.length === 2
-        ? t(`console.floating.province.${spot}`)
+        ? t(dynamicKey(`console.floating.province.${spot}`))
         : shortened(divisionName(spot))
   const number = ({ shown, hidden }: Amount) => (shown === 0 ? t('console.floating.flows.few') : hidden ? `${shown}+` : String(shown))
   const isShown = (tile: Tile) => [tile.out, tile.in, tile.within].some(({ shown }) => shown > 0)

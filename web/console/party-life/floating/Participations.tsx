@@ -9,7 +9,7 @@ import {
   participationStates,
 } from '#contract/party-life/participations'
 import { showDay, showMoment } from '../../../shared/dates.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
@@ -188,7 +188,7 @@ function AnswerForm({ organisationId, participation }: { organisationId: string;
           label: t('console.floating.took.decide'),
           none: t('console.floating.choose'),
           options: disputeOutcomes,
-          nameOf: (each) => t(`console.floating.took.decision.${each}`),
+          nameOf: (each) => t(dynamicKey(`console.floating.took.decision.${each}`)),
         },
         attendance: outcome === 'CORRECTED' && {
           type: 'one of',

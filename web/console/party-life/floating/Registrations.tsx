@@ -5,7 +5,7 @@ import { listFloating } from '#contract/party-life/floating'
 import { getFloatingList } from '#contract/portal/papers'
 import { floatClockRules, floatStates } from '#rules'
 import { callForFile } from '../../../shared/client.ts'
-import { useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { useFile } from '../../../shared/download.ts'
 import { newIdFor } from '../../ui/field/draft.ts'
@@ -33,7 +33,7 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
       type: 'one of',
       label: t('console.floating.side'),
       options: sides,
-      nameOf: (each) => t(`console.floating.sides.${each}`),
+      nameOf: (each) => t(dynamicKey(`console.floating.sides.${each}`)),
       usual: firstSide(organisation),
       spread: true,
       clears: ['state', 'clock', 'id'],

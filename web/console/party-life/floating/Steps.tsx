@@ -7,7 +7,7 @@ import { listChildOrganisations } from '#contract/directory/organisations'
 import { type FloatAction, type FloatField, floatStep, floatSteps, lookingFor, passValidUntil, waysToLook } from '#rules'
 import { newId } from '../../../shared/device.ts'
 import { showDay } from '../../../shared/dates.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
@@ -141,11 +141,11 @@ function StepForm({ organisation, registration, action, name: step, onTaken, onD
           options: hows,
           nameOf: (each) => words.how(each),
         },
-        on: { type: 'day', label: t(`console.floating.step.on.${action}`) },
+        on: { type: 'day', label: t(dynamicKey(`console.floating.step.on.${action}`)) },
         note: asks.note !== undefined && {
           type: 'text',
-          label: t(`console.floating.step.note.${action}`),
-          hint: t(`console.floating.step.noteHint.${action}`, { least: waysToLook({ on: today, at: county }) }),
+          label: t(dynamicKey(`console.floating.step.note.${action}`)),
+          hint: t(dynamicKey(`console.floating.step.noteHint.${action}`), { least: waysToLook({ on: today, at: county }) }),
           wide: true,
           longest: 1000,
           lines: 2,
@@ -166,7 +166,7 @@ function StepForm({ organisation, registration, action, name: step, onTaken, onD
       }}
       act={t('console.floating.step.confirm', { step, name })}
       follows={useFollows(registration, action, typed)}
-      sure={final && t(`console.floating.step.ask.${action}`, { name })}
+      sure={final && t(dynamicKey(`console.floating.step.ask.${action}`), { name })}
       onLeave={onDone}
     >
       {action === 'LOSE' && <Tried registration={registration} />}
@@ -222,7 +222,11 @@ function useFollows(registration: Registration, action: FloatAction, { area, on 
   const until = on === null ? '' : showDay(passValidUntil(on, county), language)
   return [
     from === to ? t('console.floating.follows.stays', { state: to }) : t('console.floating.follows.state', { from, to }),
-    t(`console.floating.follows.${action}`, { home: homeName, place: area?.name || t('console.floating.follows.there'), until }),
+    t(dynamicKey(`console.floating.follows.${action}`), {
+      home: homeName,
+      place: area?.name || t('console.floating.follows.there'),
+      until,
+    }),
     action === 'ISSUE' && pass !== null && t('console.floating.pass.beforeEnds'),
     move.pass !== null && t(`console.floating.follows.pass.${move.pass}`),
     move.pass !== null && t('console.floating.pass.offline'),

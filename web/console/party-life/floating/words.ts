@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { Clock as ClockShape, passStates, Registration as WholeShape, RegistrationRow } from '#contract/party-life/floating'
 import { type FloatAction, type FloatState, floatStateWords, floatSteps, lookingFor } from '#rules'
 import { showDay } from '../../../shared/dates.ts'
-import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { isInProvince, useRegion } from '../../../shared/installation.ts'
 import { placeOf } from '../../../shared/directory/maps/places.ts'
 import { useToday } from '../../ui/field/today.ts'
@@ -45,7 +45,9 @@ export function useDivisionName(): (areaCode: string) => string {
     const division = divisions.find(({ code }) => areaCode.startsWith(divisionPrefix(code)))
     if (division === undefined) return ''
     // Yunnan's prefectures have English names too.
-    return placeOf(division.code) === undefined ? division.shortName : t(`console.floating.prefecture.${division.code.slice(0, 4)}`)
+    return placeOf(division.code) === undefined
+      ? division.shortName
+      : t(dynamicKey(`console.floating.prefecture.${division.code.slice(0, 4)}`))
   }
 }
 
@@ -55,7 +57,7 @@ export function useAreaWord(): (areaCode: string, name: string) => string {
   const divisionName = useDivisionName()
   return (areaCode, name) => {
     if (isInProvince(areaCode)) return name || divisionName(areaCode)
-    const province = t(`console.floating.province.${areaCode.slice(0, 2)}`)
+    const province = t(dynamicKey(`console.floating.province.${areaCode.slice(0, 2)}`))
     return name.startsWith(province) ? name : [province, name].filter(Boolean).join(' ')
   }
 }
@@ -73,7 +75,7 @@ export function useFloatWords() {
       const way = lookingFor.find((each) => each.kind === kind)
       return way === undefined ? (kind === 'TALK' ? t('console.floating.how.TALK') : kind) : alone(localize(way))
     },
-    clock: (ruleId: string): string => t(`console.floating.clock.${ruleId}`),
+    clock: (ruleId: string): string => t(dynamicKey(`console.floating.clock.${ruleId}`)),
     /** When a clock ends, in words: late by so many days, soon, or on which day. */
     when({ dueOn, late }: Clock): { text: string; tone: Tone } {
       const days = daysBetween(today, dueOn)

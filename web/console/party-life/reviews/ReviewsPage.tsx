@@ -12,6 +12,7 @@ import { FormError } from '../../ui/field/Field.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { useAddress } from '../../ui/address.ts'
+import { pageTitle } from '../../ui/navigation.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { SplitView } from '../../ui/list/SplitView.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
@@ -154,7 +155,7 @@ function Year({ organisation, year, begun, choice }: YearProps) {
           : null
   return (
     <>
-      <h2 className="unseen">{t('console.page.reviews')}</h2>
+      <h2 className="unseen">{t(pageTitle('reviews'))}</h2>
       <SplitView list={list} record={record} onClose={() => address.set({ person: undefined, case: undefined, new: undefined })} />
     </>
   )

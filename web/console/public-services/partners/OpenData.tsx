@@ -1,5 +1,6 @@
 import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
+import './translations.ts'
 
 /** Links to the open data of the county in which one works; above counties there is none. */
 export function OpenData({ month }: { month: string }) {

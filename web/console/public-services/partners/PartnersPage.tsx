@@ -11,6 +11,7 @@ import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { SplitView } from '../../ui/list/SplitView.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { pageTitle } from '../../ui/navigation.ts'
 import { type Partner, PartnerRecord } from './PartnerRecord.tsx'
 
 const columnsOf = (t: typeof translate): Column<Partner>[] => [
@@ -56,7 +57,7 @@ export function PartnersPage() {
             <Empty text={t('console.partners.none')} />
           ) : (
             <Rows
-              label={t('console.page.partners')}
+              label={t(pageTitle('partners'))}
               columns={columns}
               rows={items}
               idOf={({ id }) => id}

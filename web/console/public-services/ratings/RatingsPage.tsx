@@ -2,12 +2,13 @@
 import { Input } from 'antd'
 import { Link } from 'wouter'
 import { countRatings } from '#contract/public-services/ratings'
-import { useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import '../../../shared/public-services/ratings/translations.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { useAddress } from '../../ui/address.ts'
+import { pageTitle } from '../../ui/navigation.ts'
 import { Satisfaction } from './Satisfaction.tsx'
 import { Savings } from './Savings.tsx'
 
@@ -31,10 +32,10 @@ export function RatingsPage() {
     <div className="beside">
       <div className="beside-list">
         <div className="toolbar">
-          <nav className="views" aria-label={t('console.page.ratings')}>
+          <nav className="views" aria-label={t(pageTitle('ratings'))}>
             {Object.keys(views).map((each) => (
               <Link key={each} href={hrefOf(at, each)} aria-current={each === view ? 'page' : undefined}>
-                {t(`ratings.view.${each}`)}
+                {t(dynamicKey(`ratings.view.${each}`))}
               </Link>
             ))}
           </nav>

@@ -17,7 +17,7 @@ import {
   type Unit,
   units,
 } from '#procedures/reports'
-import { useT } from '../../../shared/i18n.ts'
+import { type TranslationKey, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { nameOf } from '../../../shared/public-services/reports/marks.ts'
 import { Choice } from '../../ui/field/Choice.tsx'
@@ -204,7 +204,7 @@ function useTermColumns({ book, change }: PartProps): Column<Term>[] {
   const t = useT()
   const set = (term: Term) => change({ terms: [...book.terms.filter(({ code }) => code !== term.code), term] })
   const bar = (code: string, is: boolean) => change({ barred: is ? [...book.barred, code] : book.barred.filter((one) => one !== code) })
-  const label = ({ code }: Term, key: string) => ({ 'aria-label': `${nameOf(code)} ${t(key)}` })
+  const label = ({ code }: Term, key: TranslationKey) => ({ 'aria-label': `${nameOf(code)} ${t(key)}` })
   return [
     { key: 'name', title: t('reports.category'), cell: ({ code }) => <b>{nameOf(code)}</b> },
     { key: 'unit', title: t('reports.book.otherwise'), cell: ({ code }) => t(units[categoryOf(code).unit]) },

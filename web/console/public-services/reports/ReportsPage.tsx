@@ -9,7 +9,7 @@ import { categories, type Unit, units } from '#procedures/reports'
 import { call, type Problem } from '../../../shared/client.ts'
 import { showMoment } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { MapView } from '../../../shared/directory/maps/MapView.tsx'
 import { usePagedOperation, useAsyncAction } from '../../../shared/query.ts'
 import { marksOf, nameOf, toneOf } from '../../../shared/public-services/reports/marks.ts'
@@ -34,7 +34,10 @@ export function ReportsPage() {
   const asked = useAddress().get('view') ?? (county.endsWith('00') ? 'numbers' : 'waiting')
   const Part = Object.entries(parts).find(([name]) => name === asked)?.[1]
   const view = [...reportViews, ...reportCounts].find((each) => each === asked) ?? 'waiting'
-  const names = [...Object.entries(reportViews.words), ...Object.keys(parts).map((name) => [name, `reports.${name}.title`] as const)]
+  const names = [
+    ...Object.entries(reportViews.words),
+    ...Object.keys(parts).map((name) => [name, dynamicKey(`reports.${name}.title`)] as const),
+  ]
   const views = (
     <div className="toolbar">
       <nav className="views" aria-label={t('reports.title')}>

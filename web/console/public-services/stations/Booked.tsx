@@ -4,7 +4,7 @@ import { listCases, takeStep } from '#contract/core/cases'
 import { call } from '../../../shared/client.ts'
 import { dayOf } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
-import { useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 
@@ -44,8 +44,8 @@ export function Booked({ organisationId, act, give }: BookedProps) {
           return (
             <li key={row.id} className="apart">
               <span>
-                {t(`stations.queue.half.${row.state}`)} <b>{who}</b> {first && <span className="tag">{t('stations.queue.first')}</span>}{' '}
-                <span className="quiet">{what}</span>
+                {t(dynamicKey(`stations.queue.half.${row.state}`))} <b>{who}</b>{' '}
+                {first && <span className="tag">{t('stations.queue.first')}</span>} <span className="quiet">{what}</span>
               </span>
               <button type="button" className="button outline" onClick={() => act(() => come(row))}>
                 {t('stations.queue.came')}

@@ -1,7 +1,7 @@
 /** 为什么: the rule behind a sentence, with its article, opened in place. */
 import { useId, useState } from 'react'
 import { getRule } from '#contract/directory/provisions'
-import { useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { useCounty } from '../../../shared/localRules.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { QueryBoundary } from '../QueryBoundary.tsx'
@@ -48,7 +48,7 @@ export function Rule({ ruleId, version }: WhyProps) {
           </div>
           <div>
             <dt>{t('console.rule.scope')}</dt>
-            <dd>{scopes.includes(rule.scope) ? t(`console.scope.${rule.scope}`) : rule.scope}</dd>
+            <dd>{scopes.includes(rule.scope) ? t(dynamicKey(`console.scope.${rule.scope}`)) : rule.scope}</dd>
           </div>
           <div>
             <dt>{t('console.rule.version')}</dt>

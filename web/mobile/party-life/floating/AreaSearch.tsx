@@ -53,7 +53,7 @@ export function AreaSearch({ label, hint, exact = false, wholeProvince = false, 
     <>
       <Finder
         label={label}
-        hint={away && onSought ? t('reports.where.later') : (hint ?? t('mobile.floating.area.hint'))}
+        hint={away && onSought ? t('mobile.floating.area.later') : (hint ?? t('mobile.floating.area.hint'))}
         wrong={wrong ?? (away && exact && !onSought ? request.error?.message : undefined)}
         chosen={chosen}
         onOther={() => onChange(undefined)}

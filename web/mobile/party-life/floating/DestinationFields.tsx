@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { Destination as DestinationShape } from '#contract/party-life/floating'
 import type { Problem } from '../../../shared/client.ts'
-import { useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { useRegion } from '../../../shared/installation.ts'
 import { otherProvinces } from '../../../shared/provinces.ts'
 import { Choice } from '../../ui/Choice.tsx'
@@ -51,7 +51,7 @@ interface DestinationFieldsProps {
 export function DestinationFields({ going, problem, onChange }: DestinationFieldsProps) {
   const t = useT()
   const own = useRegion()?.province.code
-  const province = own === undefined ? '' : t(`mobile.floating.place.${own}0000`)
+  const province = own === undefined ? '' : t(dynamicKey(`mobile.floating.place.${own}0000`))
   const change = (part: Partial<Going>) => onChange({ ...going, ...part })
   const wrong = problem?.of('body.destination.areaCode')
   return (
@@ -80,9 +80,9 @@ export function DestinationFields({ going, problem, onChange }: DestinationField
               {...attributes}
               none={t('mobile.floating.area.choose')}
               value={going.code}
-              options={otherProvinces().map((code) => ({ value: code, name: t(`mobile.floating.place.${code}`) }))}
+              options={otherProvinces().map((code) => ({ value: code, name: t(dynamicKey(`mobile.floating.place.${code}`)) }))}
               // On record it stands in Chinese, whatever language it was chosen in.
-              onChange={(code) => change({ code, name: code === '' ? '' : t(`mobile.floating.place.${code}`, { lng: 'zh' }) })}
+              onChange={(code) => change({ code, name: code === '' ? '' : t(dynamicKey(`mobile.floating.place.${code}`), { lng: 'zh' }) })}
             />
           )}
         </Field>

@@ -6,7 +6,7 @@ import { getMyLetter } from '#contract/portal/papers'
 import { floatSteps, floatStateWords, isAway } from '#rules'
 import { callForFile } from '../../../shared/client.ts'
 import { showDay } from '../../../shared/dates.ts'
-import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
 import { useOperation, useSending } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -59,7 +59,9 @@ export function Written() {
     <p key={id} className="card wait" role="status">
       {t('mobile.floating.written', {
         what:
-          operation === registerMyself.id ? t('mobile.floating.title') : t(`mobile.floating.step.${(body as { action: string }).action}`),
+          operation === registerMyself.id
+            ? t('mobile.floating.title')
+            : t(dynamicKey(`mobile.floating.step.${(body as { action: string }).action}`)),
       })}
     </p>
   ))
@@ -277,7 +279,7 @@ export function History({ registration }: { registration: Registration }) {
             <time dateTime={entry.on}>{showShortDay(entry.on, language)}</time>
             <p>
               <b>{localize(floatSteps[entry.action])}</b> <span className="quiet">{entry.byName}</span>
-              {entry.how !== '' && <small>{t(`mobile.floating.how.${entry.how}`)}</small>}
+              {entry.how !== '' && <small>{t(dynamicKey(`mobile.floating.how.${entry.how}`))}</small>}
               {entry.note !== '' && <small className="prose">{entry.note}</small>}
             </p>
           </li>

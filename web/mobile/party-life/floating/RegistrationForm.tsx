@@ -4,7 +4,7 @@ import { floatReasons, registerMyself } from '#contract/party-life/floating'
 import { departureAdvice } from '#rules'
 import type { Problem } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
-import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -51,7 +51,7 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
   const t = useT()
   const first = refused?.body ?? before
   const [id] = useState(() => before?.id ?? refused?.params.registrationId ?? newId())
-  const nameOf = (province: string) => t(`mobile.floating.place.${province}`, { lng: 'zh' })
+  const nameOf = (province: string) => t(dynamicKey(`mobile.floating.place.${province}`), { lng: 'zh' })
   const { me } = useSession()
   const draft = useDraft<Typed>(`away.${before?.id ?? ''}`, me.accountId, {
     reason: first?.reason ?? 'WORK',

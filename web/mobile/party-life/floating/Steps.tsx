@@ -4,7 +4,7 @@ import { registerMyself, takeMyStep } from '#contract/party-life/floating'
 import { getMyLedger } from '#contract/party-life/participations'
 import { floatSteps } from '#rules'
 import { newId } from '../../../shared/device.ts'
-import { useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { thisYear, today } from '../../ui/days.ts'
 import { Field } from '../../ui/Field.tsx'
@@ -30,7 +30,7 @@ export function StepSheet({ registration, way: action, onClose }: StepProps & { 
   const problem = now ?? refused?.problem ?? null
   const sent = refused?.body.destination
   const [going, setGoing] = useState<Going>(() =>
-    sent ? goingAgain(sent, '', (province) => t(`mobile.floating.place.${province}`, { lng: 'zh' })) : nowhere,
+    sent ? goingAgain(sent, '', (province) => t(dynamicKey(`mobile.floating.place.${province}`), { lng: 'zh' })) : nowhere,
   )
   const [own, setOwn] = useState(refused?.body.note)
   // What is on record is filled in: nobody writes down twice what is known.

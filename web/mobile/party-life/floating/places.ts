@@ -1,11 +1,11 @@
 /** Where somebody goes, as a phone asks for it: places of the province by search, others by their province. */
-import { translate } from '../../../shared/i18n.ts'
+import { dynamicKey, translate } from '../../../shared/i18n.ts'
 import { isInProvince, type Region } from '../../../shared/installation.ts'
 import { placeOf } from '../../../shared/directory/maps/places.ts'
 
 /** The name of a prefecture or district. Yunnan's prefectures have English names too. */
 export const divisionName = ({ code, name }: Region['divisions'][number]): string =>
-  placeOf(code) === undefined ? name : translate(`mobile.floating.place.${code.slice(0, 6)}`)
+  placeOf(code) === undefined ? name : translate(dynamicKey(`mobile.floating.place.${code.slice(0, 6)}`))
 
 /** The twelve digits of an area of the province. */
 export const wholeCode = (code: string): string => code.padEnd(12, '0')

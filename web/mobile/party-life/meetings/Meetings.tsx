@@ -15,7 +15,7 @@ import { addMonths, firstOf, lastOf, showMonth, today } from '../../ui/days.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { Rows } from '../../ui/Rows.tsx'
-import { placesFor } from '../../routes.ts'
+import { menuEntries } from '../../ui/menu.ts'
 import { GatheringCard } from './GatheringCard.tsx'
 
 type Reach = 'branch' | 'mine'
@@ -105,7 +105,7 @@ export function Meetings() {
       )}
       <Group title={t('mobile.meetings.next')} rows={next} named={reach === 'branch' ? post?.organisationId : undefined} />
       <Group title={t('mobile.meetings.past')} rows={past} named={reach === 'branch' ? post?.organisationId : undefined} />
-      <Rows label={t('mobile.meetings.more')} rows={placesFor(session, 'branch').map(({ href, name }) => ({ href, name: t(name) }))} />
+      <Rows label={t('mobile.meetings.more')} rows={menuEntries(session, 'branch').map(({ href, name }) => ({ href, name: t(name) }))} />
     </Page>
   )
 }

@@ -4,7 +4,7 @@ import { kindsHeldAt, segmentKinds } from '#contract/party-life/meetings'
 import { getPlanBasis, marketWishes, putMarketDays, putSeries } from '#contract/party-life/plans'
 import { marketInWords } from '#rules'
 import { newId } from '../../../shared/device.ts'
-import { useLocalize, useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useLocalize, useT } from '../../../shared/i18n.ts'
 import { among, pathsOf, type Questions, useAnswers } from '../../../shared/questions.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -248,7 +248,7 @@ function MarketForm({ basis }: { basis: Basis }) {
           chosen={numbers}
           options={choices.map((value) => ({
             value,
-            name: t(by === 'BRANCH' ? `mobile.market.branch.b${value}` : `mobile.market.digit.d${value}`),
+            name: t(by === 'BRANCH' ? dynamicKey(`mobile.market.branch.b${value}`) : dynamicKey(`mobile.market.digit.d${value}`)),
           }))}
           onChange={(chosen) => change({ numbers: chosen })}
         />

@@ -5,6 +5,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { Choice } from '../../ui/Choice.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
 import type { Part } from './store.ts'
+import './translations.ts'
 
 const sizes = ['M', 'L', 'XL'] as const
 type Size = (typeof sizes)[number]

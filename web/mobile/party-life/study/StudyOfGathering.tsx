@@ -10,6 +10,7 @@ import { useAction, useOperation } from '../../../shared/query.ts'
 import { Fields } from '../../ui/Fields.tsx'
 import { FormSheet } from '../../ui/FormSheet.tsx'
 import './study.css'
+import './translations.ts'
 
 type Item = z.output<typeof StudyItem>
 type Params = { organisationId: string; gatheringId: string }

@@ -7,6 +7,7 @@ import { canShare, keepFile, shareFile, useFile } from '../../../shared/download
 import type { Gathering } from '../../party-life/meetings/meeting/gathering.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { ErrorMessage } from '../../ui/Wrong.tsx'
+import './translations.ts'
 
 export function TakeAway({ gathering }: { gathering: Gathering }) {
   const t = useT()

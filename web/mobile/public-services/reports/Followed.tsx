@@ -15,7 +15,7 @@ import { aboutPerson } from '#procedures/reports'
 import { call, callForFile } from '../../../shared/client.ts'
 import { CodePicture } from '../../../shared/CodePicture.tsx'
 import { newId } from '../../../shared/device.ts'
-import { useT } from '../../../shared/i18n.ts'
+import { dynamicKey, type TranslationKey, useT } from '../../../shared/i18n.ts'
 import { useLargeText } from '../../../shared/appearance.ts'
 import { platformOrigin } from '../../../shared/origin.ts'
 import { useOperation, useSending, useAsyncAction } from '../../../shared/query.ts'
@@ -59,7 +59,7 @@ function Further() {
 }
 
 /** @param title keys of its words */
-export function Said({ title, text }: { title: string; text: string }) {
+export function Said({ title, text }: { title: TranslationKey; text: TranslationKey }) {
   const t = useT()
   return (
     <Page title={t('reports.title')} back="/">
@@ -145,7 +145,7 @@ function Stands({ token, report }: { token: Token; report: Report }) {
               className={one === 'apart' ? 'text quiet' : 'button outline'}
               onClick={() => setStep(one as Word['step'])}
             >
-              {t(`reports.word.${one}`)}
+              {t(dynamicKey(`reports.word.${one}`))}
             </button>
           ))}
         </div>

@@ -4,7 +4,7 @@ import { Redirect, useLocation } from 'wouter'
 import { getSurroundings } from '#contract/public-services/reports'
 import { aboutPerson, categories, groups, isAboutPerson, isEmergency, mayBeAboutPerson, other, propose } from '#procedures/reports'
 import { phoneIn } from '../../../shared/digits.ts'
-import { useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { chooseElder, useLargeText } from '../../../shared/appearance.ts'
 import { MapView } from '../../../shared/directory/maps/MapView.tsx'
 import { useOperation, useSending } from '../../../shared/query.ts'
@@ -284,7 +284,7 @@ function Signature({ draft, change }: PartProps) {
               spread: true,
               label: t('reports.sign.how'),
               options: ['anonymous', 'pseudonym', 'name'],
-              nameOf: (how) => t(`reports.sign.${how}`),
+              nameOf: (how) => t(dynamicKey(`reports.sign.${how}`)),
               also: () => ({ name: '' }),
             },
             name: signed !== 'anonymous' && { type: 'text', label: t(`reports.sign.${signed}Asked`), longest: 20 },

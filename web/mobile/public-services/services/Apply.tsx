@@ -21,6 +21,7 @@ import { Rows } from '../../ui/Rows.tsx'
 import { answeredIn } from './answered.ts'
 import { Questions } from './Questions.tsx'
 import { type Applied, useApplied } from './useApplied.ts'
+import './translations.ts'
 
 interface Draft {
   caseId: string

@@ -6,6 +6,7 @@ import { showDay, showUntil } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { dayIn } from '../../ui/days.ts'
 import { Icon } from '../../ui/Icon.tsx'
+import './translations.ts'
 
 export type CaseRow = ReturnsOf<typeof listMyCases>['items'][number]
 

@@ -4,7 +4,7 @@ import { certificateStates, getFollowedCertificate, getMyCertificate, reissueMyC
 import type { CaseShown } from '../../../shared/core/cases/said.ts'
 import { factsOf } from '../../../shared/core/certificates/translations.ts'
 import { newId } from '../../../shared/device.ts'
-import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useFile } from '../../../shared/download.ts'
 import { Choice } from '../../ui/Choice.tsx'
@@ -61,7 +61,7 @@ function Reissue({ caseId, onClose }: { caseId: string; onClose: () => void }) {
   const asking = useAction(reissueMyCertificate)
   const [actId] = useState(newId)
   const [why, setWhy] = useState<(typeof reasons)[number]>('LOST')
-  const inWords = (reason: string) => t(`certificates.reasons.${reason}`)
+  const inWords = (reason: string) => t(dynamicKey(`certificates.reasons.${reason}`))
   return (
     <Sure
       title={t('certificates.reissue')}

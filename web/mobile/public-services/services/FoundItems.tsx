@@ -6,7 +6,7 @@ import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { Rows } from '../../ui/Rows.tsx'
-import './translations.ts'
+import './items.css'
 
 const pageSize = 20
 const pauseMilliseconds = 250

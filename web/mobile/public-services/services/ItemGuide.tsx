@@ -8,7 +8,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { getItem } from '#contract/public-services/services'
 import { cited } from '#procedures/services'
 import { showDay } from '../../../shared/dates.ts'
-import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
+import { dynamicKey, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { today } from '../../ui/days.ts'
@@ -18,7 +18,7 @@ import { ReadAloud } from '../../ui/ReadAloud.tsx'
 import { Rows } from '../../ui/Rows.tsx'
 import { answeredIn } from './answered.ts'
 import { Offices } from './Offices.tsx'
-import './translations.ts'
+import './items.css'
 
 type Item = ReturnsOf<typeof getItem>
 
@@ -48,7 +48,7 @@ function Shown({ item }: { item: Item }) {
   const [lacking, spared] = [mine.filter((paper) => paper.spared === null), mine.filter((paper) => paper.spared !== null)]
   const facts = useFacts(item)
   const isOffered = item.status === 'IN_USE'
-  const warning = !isOffered ? t(`items.status.${item.status}`) : item.example ? t('items.example') : undefined
+  const warning = !isOffered ? t(dynamicKey(`items.status.${item.status}`)) : item.example ? t('items.example') : undefined
   const toBring = lacking.length === 0 ? t('items.nothingToBring') : t('items.toBring', { count: lacking.length })
   const marksOf = ({ original, later }: Item['papers'][number]) => [
     ...(original ? [t('items.original')] : []),

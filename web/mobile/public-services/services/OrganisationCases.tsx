@@ -15,6 +15,7 @@ import { thisYear } from '../../ui/days.ts'
 import { Page } from '../../ui/Page.tsx'
 import { CaseRows } from './CaseRows.tsx'
 import { OwnKinds } from './OwnKinds.tsx'
+import './translations.ts'
 
 interface OrganisationCasesProps {
   /** One kind only. */

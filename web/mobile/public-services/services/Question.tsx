@@ -15,6 +15,7 @@ import { Field as Asked } from '../../ui/Field.tsx'
 import { People } from '../../ui/People.tsx'
 import { EntryChoice } from './EntryChoice.tsx'
 import { FilesQuestion } from './FilesQuestion.tsx'
+import './translations.ts'
 
 const GroundField = lazy(async () => ({ default: (await import('../../../shared/directory/maps/GroundField.tsx')).GroundField }))
 

@@ -15,7 +15,7 @@ import { may } from '../../party-life/meetings/meeting/gathering.ts'
 import { dayIn } from '../../ui/days.ts'
 import { Page } from '../../ui/Page.tsx'
 import { Rows } from '../../ui/Rows.tsx'
-import { placesFor } from '../../routes.ts'
+import { menuEntries } from '../../ui/menu.ts'
 import { draftName } from './Apply.tsx'
 import { FoundItems, useItemRow } from './FoundItems.tsx'
 import { OwnKinds } from './OwnKinds.tsx'
@@ -54,7 +54,7 @@ export function Services() {
   const procedures = [...items, ...rowsOf(true).filter(({ voluntary }) => !voluntary)]
   const volunteering = rowsOf(true).filter(({ voluntary }) => voluntary)
   const places = (at?: 'services') =>
-    placesFor(session, at).map(({ href, name }) => ({ href, name: t(name), note: undefined, by: findable({ zh: t(name), en: '' }) }))
+    menuEntries(session, at).map(({ href, name }) => ({ href, name: t(name), note: undefined, by: findable({ zh: t(name), en: '' }) }))
   // What one begins for one's organisation is found by its name; people's own affairs stand on the page.
   const found = findAmong([...items, ...rowsOf(true), ...rowsOf(false), ...places()], q, ({ by }) => by)
   return (

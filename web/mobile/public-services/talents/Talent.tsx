@@ -91,3 +91,7 @@ function Held({ card: { caseId, holder, track, validUntil, policies } }: { card:
     </>
   )
 }
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ talent: typeof zh }> {}
+}

@@ -23,3 +23,7 @@ export const untilInWords = (last: string | null, language: Language): [string, 
   translate('certificates.until'),
   last === null ? translate('certificates.forGood') : translate('certificates.untilDay', { day: showDay(last, language) }),
 ]
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ certificates: typeof zh }> {}
+}

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { enterRoom } from '#contract/core/rooms'
 import { call, type Problem } from '../../client.ts'
-import { useLanguage } from '../../i18n.ts'
+import { dynamicKey, useLanguage } from '../../i18n.ts'
 import { Failed, Loading } from '../../states.tsx'
 import { useAwake } from '../../useAwake.ts'
 import { Chat } from './Chat.tsx'
@@ -54,7 +54,9 @@ export function Seated({ seat, small = false, after, again }: Pick<RoomProps, 's
   if (room === undefined || line === undefined) return error ? <Failed problem={error} retry={again} /> : <Loading />
   const me = room.people.find(({ seatId }) => seatId === seat.seatId)
   if (me === undefined)
-    return <Over words={t(`rooms.over.${room.state}`)} small={small} after={after} {...(room.state === 'REMOVED' && { again })} />
+    return (
+      <Over words={t(dynamicKey(`rooms.over.${room.state}`))} small={small} after={after} {...(room.state === 'REMOVED' && { again })} />
+    )
   if (line.live.state === 'ended')
     return <Over words={t(`rooms.over.${line.live.ending ?? 'left'}`)} small={small} after={after} again={again} />
   const here: Here = { seat, room, me, act, ...line }

@@ -1,5 +1,6 @@
 /** What the room has to say above its pictures: the recording and its question, the line, a device, and who was rung. */
 import { putConsent } from '#contract/core/rooms'
+import { dynamicKey } from '../../i18n.ts'
 import type { Devices } from './devices.ts'
 import type { Here } from './seat.ts'
 import { useT } from './translations.ts'
@@ -49,8 +50,8 @@ export function Said({ here: { room, live, me }, trouble = {} }: { here: Here; t
   const lines = [
     live.state === 'reconnecting' && ['late', t('rooms.reconnecting')],
     live.state === 'connected' && live.line !== 'good' && ['wait', t(`rooms.line.${live.line}`)],
-    ...Object.entries(trouble).map(([device, what]) => what !== undefined && ['wait', t(`rooms.trouble.${device}.${what}`)]),
-    ...room.rung.map(({ whom, state }) => [state === 'RINGING' ? 'accent' : 'late', t(`rooms.rung.${state}`, { whom })]),
+    ...Object.entries(trouble).map(([device, what]) => what !== undefined && ['wait', t(dynamicKey(`rooms.trouble.${device}.${what}`))]),
+    ...room.rung.map(({ whom, state }) => [state === 'RINGING' ? 'accent' : 'late', t(dynamicKey(`rooms.rung.${state}`), { whom })]),
     isAlone && room.rung.length === 0 && ['accent', t(hadCompany ? 'rooms.othersGone' : 'rooms.alone')],
     watchers.length > 0 && ['accent', t('rooms.watching', { names: watchers.join(t('rooms.and')) })],
   ].filter((line) => line !== false)

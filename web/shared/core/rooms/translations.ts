@@ -7,3 +7,7 @@ import './room.css'
 addTranslations({ rooms: zh }, { rooms: en })
 
 export { useT } from '../../i18n.ts'
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ rooms: typeof zh }> {}
+}

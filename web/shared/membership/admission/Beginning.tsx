@@ -8,7 +8,7 @@ import { holds } from '#contract/roles'
 import type { Answers, CompiledCondition, Form } from '#procedures'
 import { formOf } from '../../core/cases/said.ts'
 import { newId } from '../../device.ts'
-import { useT } from '../../i18n.ts'
+import { dynamicKey, useT } from '../../i18n.ts'
 import { useAction, useOperation } from '../../query.ts'
 import { useSession } from '../../session.tsx'
 import { Failed, Loading } from '../../states.tsx'
@@ -67,7 +67,7 @@ export function Joining({ organisationId, face, onBegun, toJoin }: BeginningProp
   if (toJoin.length === 0) return null
   const form = (lacks[chosen?.stage ?? ''] ?? []).map((key) => [
     key,
-    question(`admission.join.${key}`, 'day', key === 'extendedUntil' ? { optional: true } : { lies: 'back' }),
+    question(dynamicKey(`admission.join.${key}`), 'day', key === 'extendedUntil' ? { optional: true } : { lies: 'back' }),
   ])
   return (
     <section className="admission-part">

@@ -5,7 +5,7 @@ import type { ReturnsOf } from '#contract/operation'
 import type { Answers, CompiledCondition, Field, Form } from '#procedures'
 import type { Problem } from '../../client.ts'
 import { dayOf, showDay } from '../../dates.ts'
-import { addTranslations, currentLanguage, translate } from '../../i18n.ts'
+import { addTranslations, currentLanguage, translate, type TranslationKey } from '../../i18n.ts'
 import en from './i18n/admission.en.json'
 import zh from './i18n/admission.zh.json'
 import './admission.css'
@@ -40,7 +40,11 @@ export interface Face {
 export const shown = (text: string) => ({ zh: text, en: text })
 
 /** A question that is no step of the procedure. */
-export const question = (key: string, type: Field['type'], more: Partial<Field<CompiledCondition>> = {}): Field<CompiledCondition> => ({
+export const question = (
+  key: TranslationKey,
+  type: Field['type'],
+  more: Partial<Field<CompiledCondition>> = {},
+): Field<CompiledCondition> => ({
   words: shown(translate(key)),
   type,
   ...more,
@@ -75,4 +79,8 @@ export function lacking({ missing }: Row): string {
   return others.length === 0
     ? translate('admission.lacks', { papers: first })
     : translate('admission.lacksMany', { paper: first, count: missing.length })
+}
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ admission: typeof zh }> {}
 }

@@ -4,7 +4,7 @@ import { useLocation, useSearch } from 'wouter'
 import { getAccount, getBook, getLedger, getPublicationPaper, publishYear, putClerks } from '#contract/membership/dues'
 import { toPay } from '#rules'
 import { call } from '../../client.ts'
-import { useT } from '../../i18n.ts'
+import { dynamicKey, useT } from '../../i18n.ts'
 import { useOperation } from '../../query.ts'
 import { Failed, Loading } from '../../states.tsx'
 import { Assessed, Entries, Months, Published } from './Account.tsx'
@@ -53,7 +53,7 @@ function Kept(inBook: InBook) {
       <nav className="dues-parts" aria-label={t('dues.book')}>
         {parts.map((each) => (
           <button key={each} type="button" className="chip" aria-pressed={each === part} onClick={() => show({ part: each })}>
-            {t(`dues.part.${each}`)}
+            {t(dynamicKey(`dues.part.${each}`))}
           </button>
         ))}
       </nav>

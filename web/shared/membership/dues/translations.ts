@@ -18,3 +18,7 @@ export const paidWords = (until: string | null): string =>
 
 /** The same arithmetic runs here as in the server: today, in the county one acts in. */
 export const useWhen = (): RuleContext => ({ on: today(), at: useCounty() ?? '000000' })
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ dues: typeof zh }> {}
+}

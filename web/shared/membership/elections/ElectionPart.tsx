@@ -6,7 +6,7 @@ import { judgeCount, type Slate, type RuleContext } from '#rules'
 import { Attachments } from '../../core/cases/Attachments.tsx'
 import { type CaseShown, latestTo } from '../../core/cases/said.ts'
 import { callForFile } from '../../client.ts'
-import { useLocalize, useT } from '../../i18n.ts'
+import { dynamicKey, useLocalize, useT } from '../../i18n.ts'
 import type { PlaceLinkProps } from '../../PlaceLink.tsx'
 import { useOperation } from '../../query.ts'
 import { useSession } from '../../session.tsx'
@@ -45,7 +45,7 @@ function Part({ organisationId, whole, PlaceLink }: PartProps) {
       {whole.end === null && (
         <section className="card">
           {round !== null && whole.state !== 'NOMINATED' && <h2>{roundInWords(round)}</h2>}
-          <p>{t(`elections.now.${whole.state}`)}</p>
+          <p>{t(dynamicKey(`elections.now.${whole.state}`))}</p>
           {isToPlan && meetOn >= day.on && (
             <PlaceLink href={`/meetings/plan?kind=GENERAL_MEETING&day=${meetOn}`}>{t('elections.toPlan')}</PlaceLink>
           )}

@@ -6,7 +6,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { addDays, committeeAdvice, electionTiming, extensionOf, leastCandidates } from '#rules'
 import { dayOf } from '../../dates.ts'
 import { newId } from '../../device.ts'
-import { useLocalize, useT } from '../../i18n.ts'
+import { dynamicKey, useLocalize, useT } from '../../i18n.ts'
 import { useAction, useOperation } from '../../query.ts'
 import { Failed, Loading } from '../../states.tsx'
 import { Figure, Form, Line, Some, Sums } from './controls.tsx'
@@ -73,7 +73,7 @@ function Asking({ organisationId, outlook }: { organisationId: string; outlook: 
       <Some
         label={t('elections.request.what')}
         ids={matters}
-        names={Object.fromEntries(matters.map((one) => [one, t(`elections.request.${one}`)]))}
+        names={Object.fromEntries(matters.map((one) => [one, t(dynamicKey(`elections.request.${one}`))]))}
         chosen={[what]}
         onChange={([, other = what]) => {
           setWhat(other)

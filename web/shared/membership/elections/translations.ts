@@ -17,3 +17,7 @@ export const called = ({ names }: Pick<Election, 'names'>, ids: readonly string[
 /** 选委员3人, and why once more. */
 export const roundInWords = ({ office, seats, why }: Round): string =>
   translate(`elections.round.${why}`, { office: translate(electedOffices.words[office]), seats })
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ elections: typeof zh }> {}
+}

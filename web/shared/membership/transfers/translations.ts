@@ -4,3 +4,7 @@ import en from './i18n/transfers.en.json'
 import zh from './i18n/transfers.zh.json'
 
 addTranslations({ transfers: zh }, { transfers: en })
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ transfers: typeof zh }> {}
+}

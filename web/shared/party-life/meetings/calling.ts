@@ -3,7 +3,7 @@ import { cancelGathering, postponeGathering } from '#contract/party-life/meeting
 import { giveRecordBack } from '#contract/party-life/record'
 import { dayOf, endWith, momentAt, timeOf } from '../../dates.ts'
 import { type Gathering, useStep } from './gathering.ts'
-import { useT } from '../../i18n.ts'
+import { dynamicKey, useT } from '../../i18n.ts'
 import { type Questions, useAnswers } from '../../questions.ts'
 
 export type Call = 'postpone' | 'cancel' | 'giveBack'
@@ -25,7 +25,7 @@ export function useCalling(gathering: Gathering, what: Call) {
     ...step,
     answers,
     title: t(`shared.calling.${what}.title`, { recorder }),
-    consequence: t(`shared.calling.${what}.${state === 'PLANNED' && what !== 'giveBack' ? 'untold' : 'told'}`, { recorder }),
+    consequence: t(dynamicKey(`shared.calling.${what}.${state === 'PLANNED' && what !== 'giveBack' ? 'untold' : 'told'}`), { recorder }),
     act: t(`shared.calling.${what}.act`),
     /** It cannot be taken back. */
     danger: what === 'cancel',

@@ -19,3 +19,7 @@ export const arithmeticOf = ({ before, now, cost }: { before: number; now: numbe
 
 export const confidenceOf = ({ source }: { source: string | null }): string =>
   source === null ? translate('ratings.saved.assumed') : translate('ratings.saved.laidDown', { source })
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ ratings: typeof zh }> {}
+}

@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { ReportStory } from '#contract/public-services/reports'
 import { Attachments } from '../../core/cases/Attachments.tsx'
 import { showDay, showMoment } from '../../dates.ts'
-import { useLanguage, useT } from '../../i18n.ts'
+import { dynamicKey, useLanguage, useT } from '../../i18n.ts'
 
 interface StoryProps {
   story: z.output<typeof ReportStory>
@@ -18,7 +18,7 @@ export function BeforeAfter({ story: { before, after }, fetch }: StoryProps) {
     <div className="before-after">
       {sides.map(([side, files]) => (
         <figure key={side}>
-          <figcaption className="quiet">{t(`reports.side.${side}`)}</figcaption>
+          <figcaption className="quiet">{t(dynamicKey(`reports.side.${side}`))}</figcaption>
           <Attachments answers={{ files }} fetch={fetch} />
         </figure>
       ))}

@@ -5,3 +5,7 @@ import zh from './i18n/reports.zh.json'
 import './reports.css'
 
 addTranslations({ reports: zh }, { reports: en })
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ reports: typeof zh }> {}
+}

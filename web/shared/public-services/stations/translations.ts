@@ -4,3 +4,7 @@ import en from './i18n/stations.en.json'
 import zh from './i18n/stations.zh.json'
 
 addTranslations({ stations: zh }, { stations: en })
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ stations: typeof zh }> {}
+}

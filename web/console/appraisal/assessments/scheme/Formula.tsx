@@ -3,7 +3,7 @@ import { useId, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import { facts, factsIn, factTopics, factWords } from '#contract/appraisal/facts'
 import { formulaInWords } from '../../../../shared/appraisal/assessments/assessed/translations.ts'
-import { useT } from '../../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../../shared/i18n.ts'
 import type { Fault, Indicator } from './edit.ts'
 
 interface Props {
@@ -56,7 +56,7 @@ export function Formula({ indicator: { kind, formula = '' }, fault, onChange }: 
             {t(fault.says)}
           </p>
         )}
-        <p className="quiet">{t(`schemes.edit.gives.${kind}`)}</p>
+        <p className="quiet">{t(dynamicKey(`schemes.edit.gives.${kind}`))}</p>
       </div>
       {factTopics.map((topic) => (
         <div key={topic} className="fact-choice" role="group" aria-label={t(factTopics.words[topic])}>

@@ -177,3 +177,7 @@ function OneCase(props: { organisationId: string; caseId: string }) {
     </section>
   )
 }
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ counter: typeof zh }> {}
+}

@@ -3,7 +3,7 @@ import { Alert, Button } from 'antd'
 import { getServedArea, getServiceReadiness, listDirectory } from '#contract/directory/directory'
 import type { ReturnsOf } from '#contract/operation'
 import { agencyKinds } from '#contract/roles'
-import { useT } from '../../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { newIdFor } from '../../../ui/field/draft.ts'
@@ -13,6 +13,7 @@ import { useFilters } from '../../../ui/list/filters.tsx'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../../ui/list/Rows.tsx'
+import { pageTitle } from '../../../ui/navigation.ts'
 import { AgencyForm } from './AgencyForm.tsx'
 import { AreaForm } from './AreaForm.tsx'
 import { BoundsForm } from './BoundsForm.tsx'
@@ -34,14 +35,14 @@ export function DirectoryPage() {
       label: t('directory.kind'),
       none: t('directory.anyKind'),
       options: agencyKinds,
-      nameOf: (kind: string) => t(`directory.kinds.${kind}`),
+      nameOf: (kind: string) => t(dynamicKey(`directory.kinds.${kind}`)),
     },
     view: {
       type: 'one of',
       label: t('directory.staff'),
       none: t('directory.anyStaff'),
       options: views,
-      nameOf: (view: string) => t(`directory.views.${view}`),
+      nameOf: (view: string) => t(dynamicKey(`directory.views.${view}`)),
     },
   })
   const agencies = usePagedOperation(listDirectory, { params, query: { ...filters.chosen, limit: 50 } })
@@ -50,7 +51,7 @@ export function DirectoryPage() {
   const isUnready = readiness !== undefined && !(readiness.reportsHaveReceiver && readiness.applicationsHaveReceiver)
   return (
     <ListPage
-      label={t('console.page.directory')}
+      label={t(pageTitle('directory'))}
       above={isUnready && <Alert type="warning" showIcon title={t('directory.noReceiver')} />}
       filters={filters}
       totals={readiness && t('directory.totals', { all: readiness.agencies, staffed: readiness.staffedAgencies })}

@@ -4,3 +4,7 @@ import en from '../../../../shared/directory/agencies/i18n/directory.en.json'
 import zh from '../../../../shared/directory/agencies/i18n/directory.zh.json'
 
 addTranslations({ directory: zh }, { directory: en })
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ directory: typeof zh }> {}
+}

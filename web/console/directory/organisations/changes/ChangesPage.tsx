@@ -5,6 +5,7 @@ import { showMoment } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { pathTo } from '../../../ui/address.ts'
+import { pageTitle } from '../../../ui/navigation.ts'
 import { usePermission } from '../../../ui/permissions.ts'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Column } from '../../../ui/list/Rows.tsx'
@@ -22,7 +23,7 @@ export function ChangesPage({ organisation }: { organisation: Organisation }) {
   const columns = useChangeColumns()
   return (
     <ListPage
-      label={t('console.page.changes')}
+      label={t(pageTitle('changes'))}
       note={t('console.changes.note')}
       asked={request}
       empty={t(may('change:organisation') ? 'console.changes.empty' : 'console.changes.emptyReader')}

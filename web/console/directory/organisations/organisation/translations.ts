@@ -4,3 +4,7 @@ import en from '../../../../shared/directory/organisations/i18n/basics.en.json'
 import zh from '../../../../shared/directory/organisations/i18n/basics.zh.json'
 
 addTranslations({ basics: zh }, { basics: en })
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ basics: typeof zh }> {}
+}

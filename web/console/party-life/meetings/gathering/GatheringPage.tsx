@@ -11,6 +11,7 @@ import { useT } from '../../../../shared/i18n.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { backTo, pathTo, useAddress } from '../../../ui/address.ts'
+import { pageTitle } from '../../../ui/navigation.ts'
 import { usePermission } from '../../../ui/permissions.ts'
 import { Printing } from '../../../portal/papers/Printing.tsx'
 import { Amending } from './Amending.tsx'
@@ -44,7 +45,7 @@ export function GatheringPage({ selectedId, branchId, gatheringId }: GatheringPa
   return (
     <div className="page gathering-page cards">
       <Link className="back" href={backTo(pathTo(selectedId, 'gatherings'))}>
-        <LeftOutlined aria-hidden /> {t('console.page.gatherings')}
+        <LeftOutlined aria-hidden /> {t(pageTitle('gatherings'))}
       </Link>
       {isNew ? (
         <NewPlan

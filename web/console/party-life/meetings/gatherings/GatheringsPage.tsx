@@ -1,9 +1,10 @@
 import { useLocation } from 'wouter'
 import { gatheringStates, listGatherings, segmentKinds } from '#contract/party-life/meetings'
 import { isCommittee } from '#contract/roles'
-import { useT } from '../../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../../shared/query.ts'
 import { pathTo, pathToGathering, useAddress, useKeptFilters } from '../../../ui/address.ts'
+import { pageTitle } from '../../../ui/navigation.ts'
 import { usePermission } from '../../../ui/permissions.ts'
 import { Listing } from '../../../ui/list/Listing.tsx'
 import { Tools } from '../../../ui/list/ListPage.tsx'
@@ -29,7 +30,7 @@ export function GatheringsPage({ organisation }: { organisation: Organisation })
       usual: 'calendar',
       spread: true,
       options: ['calendar', 'list'],
-      nameOf: (each) => t(`console.gatherings.${each}`),
+      nameOf: (each) => t(dynamicKey(`console.gatherings.${each}`)),
       clears: ['day'],
     },
     q: { type: 'text', label: t('console.gatherings.search') },
@@ -67,7 +68,7 @@ export function GatheringsPage({ organisation }: { organisation: Organisation })
         <Listing
           asked={request}
           empty={t(`console.gatherings.${filters.narrowed ? 'noneFound' : mayPlan ? 'empty' : 'emptyReader'}`)}
-          label={t('console.page.gatherings')}
+          label={t(pageTitle('gatherings'))}
           columns={columns}
           idOf={(row) => row.id}
           onOpen={(row) => go(pathToGathering(organisation.id, row))}

@@ -5,6 +5,7 @@ import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { FormError } from '../../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
+import { pageTitle } from '../../../ui/navigation.ts'
 import { useUndo } from '../../../ui/undo.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 
@@ -21,7 +22,7 @@ export function Devices() {
       <FormError problem={revoking.problem} />
       <QueryBoundary asked={request}>
         {({ items }) => (
-          <table className="plain" aria-label={t('console.page.devices')}>
+          <table className="plain" aria-label={t(pageTitle('devices'))}>
             <thead>
               <tr>
                 <th scope="col">{t('console.devices.name')}</th>

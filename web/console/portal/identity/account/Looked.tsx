@@ -6,6 +6,7 @@ import { useOperation } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { type Column, Rows } from '../../../ui/list/Rows.tsx'
+import { pageTitle } from '../../../ui/navigation.ts'
 
 /** 谁看过我的资料: everybody who read what is on record about me, in which post and what for. */
 export function Looked() {
@@ -18,7 +19,7 @@ export function Looked() {
         items.length === 0 ? (
           <Empty text={t('console.looked.empty')} />
         ) : (
-          <Rows label={t('console.page.looked')} rows={items} idOf={(row) => row.id} columns={columns} />
+          <Rows label={t(pageTitle('looked'))} rows={items} idOf={(row) => row.id} columns={columns} />
         )
       }
     </QueryBoundary>

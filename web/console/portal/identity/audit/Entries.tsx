@@ -14,6 +14,7 @@ import { useAddress } from '../../../ui/address.ts'
 import type { Column } from '../../../ui/list/Rows.tsx'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
+import { pageTitle } from '../../../ui/navigation.ts'
 import { EntryPane } from './EntryPane.tsx'
 
 type Entry = z.output<typeof AuditRecord>
@@ -51,7 +52,7 @@ export function Entries() {
   const { take, taking, problem } = useFile(() => callForFile(exportEntries, { query }))
   return (
     <ListPage
-      label={t('console.page.entries')}
+      label={t(pageTitle('entries'))}
       filters={filters}
       asked={request}
       empty={t(filters.narrowed ? 'console.audit.noneFound' : 'console.audit.empty')}

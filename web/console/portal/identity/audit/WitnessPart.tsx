@@ -12,7 +12,7 @@ import { FormError } from '../../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { Facts } from '../../../ui/list/Facts.tsx'
 import { StatusBadge, type Tone } from '../../../ui/list/StatusBadge.tsx'
-import { pathOf } from '../../../ui/areas.ts'
+import { pageTitle, pathOf } from '../../../ui/navigation.ts'
 
 type Witness = z.output<typeof AuditWitness>
 type Report = z.output<typeof AuditReport>
@@ -41,7 +41,7 @@ function State({ witness }: { witness: Witness }) {
   return (
     <div className="stack cards reading">
       <section>
-        <h2>{t('console.page.witness')}</h2>
+        <h2>{t(pageTitle('witness'))}</h2>
         <p>
           <StatusBadge tone={tones[state]}>
             <span>{t(`console.audit.state.${state}`)}</span>

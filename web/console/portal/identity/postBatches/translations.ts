@@ -18,3 +18,7 @@ export const stateTones: Record<(typeof postBatchStates | typeof postProposalSta
   REJECTED: 'bad',
   WITHDRAWN: 'calm',
 }
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ postBatches: typeof zh }> {}
+}

@@ -6,6 +6,7 @@ import { usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { useAddress } from '../../../ui/address.ts'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
+import { pageTitle } from '../../../ui/navigation.ts'
 import { usePostColumns } from './columns.tsx'
 import { GrantForm } from './GrantForm.tsx'
 import { PlaceField } from './PlaceField.tsx'
@@ -23,7 +24,7 @@ export function AtPlace() {
   const place = { id: organisationId, name: request.data?.pages[0]?.organisationName ?? '' }
   return (
     <ListPage
-      label={t('console.page.places')}
+      label={t(pageTitle('places'))}
       note={<PlaceField value={place} onPlace={(at) => address.set({ at, post: undefined, new: undefined })} />}
       asked={request}
       empty={t('console.posts.empty', { name: place.name })}

@@ -1,10 +1,11 @@
 import type { z } from 'zod'
 import { endPost, type HeldPost } from '#contract/portal/posts'
-import { useLocalize, useT } from '../../../../shared/i18n.ts'
+import { dynamicKey, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { Ask } from '../../../ui/field/Ask.tsx'
 import { FormError } from '../../../ui/field/Field.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
+import '../translations.ts'
 
 export type Held = z.output<typeof HeldPost>
 
@@ -41,7 +42,7 @@ export function EndPost({ post, onEnded, onLeave }: EndPostProps) {
       <p>
         <b>{t('console.posts.ending', names)}</b>
       </p>
-      <p>{t('console.posts.noLonger', { can: t(`console.posts.can.${post.role}`) })}</p>
+      <p>{t('console.posts.noLonger', { can: t(dynamicKey(`console.posts.can.${post.role}`)) })}</p>
       {post.role === 'BRANCH_SECRETARY' && <p>{t('console.posts.lastOne', names)}</p>}
       <p>{t(post.takesTwo ? 'console.posts.afterAgreement' : 'console.posts.atOnce')}</p>
       <FormError problem={ending.problem} />

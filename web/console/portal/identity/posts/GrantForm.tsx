@@ -2,7 +2,7 @@
 import { Button } from 'antd'
 import { grantPost } from '#contract/portal/posts'
 import { innerRoles, type Role, roleNames, roles } from '#contract/roles'
-import { useLocalize, useT } from '../../../../shared/i18n.ts'
+import { dynamicKey, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { useDraft } from '../../../ui/field/draft.ts'
@@ -59,7 +59,7 @@ export function GrantForm({ place, people, postId, onDone, onAnother }: GrantFor
         role: {
           type: 'one of',
           label: t('console.posts.role'),
-          hint: role === '' ? undefined : t('console.posts.then', { can: t(`console.posts.can.${role}`) }),
+          hint: role === '' ? undefined : t('console.posts.then', { can: t(dynamicKey(`console.posts.can.${role}`)) }),
           none: t('console.posts.choose'),
           options: roleNames.filter((each) => me.zone === 'intranet' || !innerRoles.includes(each)),
           nameOf: (each: Role) => localize(roles[each]),

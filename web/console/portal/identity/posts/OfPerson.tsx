@@ -9,6 +9,7 @@ import { Field, FormError } from '../../../ui/field/Field.tsx'
 import { useFirst } from '../../../ui/field/first.ts'
 import { SplitView } from '../../../ui/list/SplitView.tsx'
 import { Rows } from '../../../ui/list/Rows.tsx'
+import { pageTitle } from '../../../ui/navigation.ts'
 import { usePostColumns } from './columns.tsx'
 import type { Held } from './EndPost.tsx'
 import { PostPane } from './PostPane.tsx'
@@ -52,7 +53,7 @@ export function OfPerson() {
       {found?.length === 0 && <Empty text={t('console.posts.noneOf')} />}
       {found !== undefined && found.length > 0 && (
         <Rows
-          label={t('console.page.people')}
+          label={t(pageTitle('people'))}
           columns={columns}
           rows={found}
           idOf={(row) => row.id}

@@ -1,7 +1,7 @@
 import { Button } from 'antd'
 import { useState } from 'react'
 import { showDay } from '../../../../shared/dates.ts'
-import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
+import { dynamicKey, useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { Facts } from '../../../ui/list/Facts.tsx'
 import { EndPost, type Held } from './EndPost.tsx'
 
@@ -22,7 +22,7 @@ export function PostPane({ post, onEnded }: { post: Held; onEnded: () => void })
           [t('console.posts.phone'), post.phoneMasked],
           [t('console.from'), showDay(post.from, language)],
           [t('console.until'), post.until === null ? t('console.posts.open') : showDay(post.until, language)],
-          [t('console.posts.may'), t(`console.posts.can.${post.role}`)],
+          [t('console.posts.may'), t(dynamicKey(`console.posts.can.${post.role}`))],
         ]}
       />
       {ending ? (

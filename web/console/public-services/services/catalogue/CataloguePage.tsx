@@ -9,6 +9,7 @@ import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { useFile } from '../../../../shared/download.ts'
 import { FormError } from '../../../ui/field/Field.tsx'
+import { pageTitle } from '../../../ui/navigation.ts'
 import { usePermission } from '../../../ui/permissions.ts'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
 import { useItemColumns, useItemFilters } from './itemList.tsx'
@@ -35,7 +36,7 @@ export function CataloguePage() {
   const book = useFile(() => callForFile(getCatalogueBook, { params: { agencyId }, query: filters.chosen }))
   return (
     <ListPage
-      label={t('console.page.catalogue')}
+      label={t(pageTitle('catalogue'))}
       filters={filters}
       totals={request.data && t('catalogue.total', { n: request.data.pages[0]?.total ?? 0 })}
       asked={request}
@@ -54,7 +55,7 @@ export function CataloguePage() {
         item(code, open) {
           const name = request.data?.items.find((row) => row.code === code)?.name
           return {
-            title: name === undefined ? t('console.page.catalogue') : localize(name),
+            title: name === undefined ? t(pageTitle('catalogue')) : localize(name),
             body: code.startsWith('life.') ? (
               <LifeRecord code={code} onOpen={(part) => open('item', part)} />
             ) : (

@@ -3,7 +3,7 @@ import { matters } from '#contract/directory/agencies'
 import type { ItemSummary } from '#contract/public-services/catalogue'
 import { putItem } from '#contract/directory/directory'
 import { categories, itemLevels, itemStatuses, itemTypes } from '#procedures/services'
-import { useT } from '../../../../shared/i18n.ts'
+import { dynamicKey, useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
@@ -71,7 +71,7 @@ export function ItemForm({ organisationId, code, stored, onDone, onLeave }: Item
     type: 'one of' as const,
     label,
     options: ['workingDays', 'days'],
-    nameOf: (key: string) => t(`directory.items.units.${key}`),
+    nameOf: (key: string) => t(dynamicKey(`directory.items.units.${key}`)),
   })
   const list = (label: string) => ({
     type: 'text' as const,

@@ -4,7 +4,7 @@ import { mostItemRows, mostItems, readAmendmentFile, tryAmendment } from '#contr
 import type { ReturnsOf } from '#contract/operation'
 import { byItem, faultInWords, type ItemRow, itemsInParts } from '#procedures/services'
 import { call, Problem } from '../../../../shared/client.ts'
-import { useLocalize, useT } from '../../../../shared/i18n.ts'
+import { dynamicKey, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../../shared/query.ts'
 import { FormError } from '../../../ui/field/Field.tsx'
 import { SheetChoice } from '../../../ui/field/SheetChoice.tsx'
@@ -77,7 +77,7 @@ function Said({ line, code, name, verdict, difference, faults }: Verdict) {
         <span>
           <b>{name || code}</b> <span className="quiet">{t('catalogue.line', { line })}</span>
         </span>
-        <StatusBadge tone={tones[verdict]}>{t(`catalogue.says.${verdict}`)}</StatusBadge>
+        <StatusBadge tone={tones[verdict]}>{t(dynamicKey(`catalogue.says.${verdict}`))}</StatusBadge>
       </p>
       <ul className="points">
         {[...faults.map(faultInWords), ...difference].map((one) => (

@@ -11,6 +11,7 @@ import { FormError } from '../../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
+import { pageTitle } from '../../../ui/navigation.ts'
 import { useItemColumns, useItemFilters } from './itemList.tsx'
 import { ItemForm } from './ItemForm.tsx'
 import { ItemRecord, LifeRecord } from './ItemRecord.tsx'
@@ -34,7 +35,7 @@ export function ItemsPage() {
   )
   return (
     <ListPage
-      label={t('console.page.items')}
+      label={t(pageTitle('items'))}
       above={
         readiness?.catalogueConfirmed === false && <Alert type="info" showIcon title={t('directory.items.unconfirmed')} action={confirm} />
       }
@@ -49,7 +50,7 @@ export function ItemsPage() {
       beside={{
         item(code, open) {
           const row = items.data?.items.find((each) => each.code === code)
-          const title = row === undefined ? t('console.page.items') : localize(row.name)
+          const title = row === undefined ? t(pageTitle('items')) : localize(row.name)
           if (code.startsWith('life.')) return { title, body: <LifeRecord code={code} onOpen={(part) => open('item', part)} /> }
           const body = (
             <>

@@ -5,3 +5,7 @@ import zh from '../../../../shared/public-services/services/i18n/catalogue.zh.js
 import './catalogue.css'
 
 addTranslations({ catalogue: zh }, { catalogue: en })
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ catalogue: typeof zh }> {}
+}

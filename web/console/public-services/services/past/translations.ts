@@ -5,3 +5,7 @@ import zh from '../../../../shared/public-services/services/i18n/past.zh.json'
 import './past.css'
 
 addTranslations({ past: zh }, { past: en })
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ past: typeof zh }> {}
+}

@@ -10,6 +10,7 @@ import { CaseRecord } from '../../../core/cases/CaseRecord.tsx'
 import { useToday } from '../../../ui/field/today.ts'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
 import type { Column } from '../../../ui/list/Rows.tsx'
+import { pageTitle } from '../../../ui/navigation.ts'
 import './round.css'
 
 type Errand = ReturnsOf<typeof listRound>['items'][number]
@@ -61,7 +62,7 @@ export function RoundPage() {
   const columns = useColumns()
   return (
     <ListPage
-      label={t('console.page.round')}
+      label={t(pageTitle('round'))}
       note={t('stations.round.note')}
       totals={request.data && t('stations.round.sum', { n: new Set(items.map(({ house }) => house)).size, things: items.length })}
       asked={request}
@@ -69,7 +70,7 @@ export function RoundPage() {
       columns={columns}
       idOf={({ id }) => id}
       beside={{
-        case: (caseId) => ({ title: t('console.page.round'), body: <CaseRecord organisationId={organisationId} caseId={caseId} /> }),
+        case: (caseId) => ({ title: t(pageTitle('round')), body: <CaseRecord organisationId={organisationId} caseId={caseId} /> }),
       }}
     >
       <p className="on-paper">{t('stations.round.printed', { day: showDay(today, language) })}</p>

@@ -12,6 +12,7 @@ import { PhoneNumber } from '../../../portal/identity/notices/Ring.tsx'
 import { today } from '../../../ui/days.ts'
 import { Page } from '../../../ui/Page.tsx'
 import { Rows } from '../../../ui/Rows.tsx'
+import '../translations.ts'
 
 export function Below() {
   const t = useT()

@@ -6,7 +6,7 @@ import { getMyFloating, passStates } from '#contract/party-life/floating'
 import { contentOf, type Outcome, verify } from '#pass'
 import { Problem } from '../../../../shared/client.ts'
 import { showDay } from '../../../../shared/dates.ts'
-import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { dynamicKey, useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useLargeText } from '../../../../shared/appearance.ts'
 import { useSync } from '../../../../shared/offline/useSync.ts'
 import { useTrust } from '../../../../shared/party-life/floating/trust.ts'
@@ -83,7 +83,7 @@ function Resting({ pass }: { pass: PassOf }) {
   const language = useLanguage()
   const elder = useLargeText()
   const title = t(passStates.words[pass.state])
-  const next = t(`mobile.pass.then.${pass.state}`, { issuer: pass.issuerName })
+  const next = t(dynamicKey(`mobile.pass.then.${pass.state}`), { issuer: pass.issuerName })
   return (
     <section className="card late-edge">
       <p className="lead">{title}</p>

@@ -9,6 +9,7 @@ import { useSession } from '../../../../shared/session.tsx'
 import { Empty, Failed, Loading } from '../../../../shared/states.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { type GatheringPath, pathOf } from './gathering.ts'
+import '../translations.ts'
 
 interface WithGatheringProps extends GatheringPath {
   /** Of the page until it opens. */

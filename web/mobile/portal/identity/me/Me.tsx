@@ -8,7 +8,7 @@ import { Choice } from '../../../ui/Choice.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { Rows } from '../../../ui/Rows.tsx'
 import { Switch } from '../../../ui/Switch.tsx'
-import { groups, placesFor } from '../../../routes.ts'
+import { profileSections, menuEntries } from '../../../ui/menu.ts'
 
 export function Me() {
   const t = useT()
@@ -27,10 +27,10 @@ export function Me() {
         <Switch name={t('mobile.me.elder')} hint={t('mobile.me.elderHint')} on={elder} onChange={chooseElder} />
       </section>
       <Rows
-        rows={groups.map((group) => ({
+        rows={profileSections.map((group) => ({
           href: `/me/${group}`,
           name: t(`mobile.me.group.${group}`),
-          note: placesFor(session, group)
+          note: menuEntries(session, group)
             .slice(0, 3)
             .map(({ name }) => t(name))
             .join(t('mobile.me.and')),
@@ -55,11 +55,11 @@ export function Me() {
 export function MyGroup({ name }: { name: string }) {
   const t = useT()
   const session = useSession()
-  const group = groups.find((each) => each === name)
+  const group = profileSections.find((each) => each === name)
   if (group === undefined) return <Redirect to="/me" replace />
   return (
     <Page title={t(`mobile.me.group.${group}`)} back="/me">
-      <Rows rows={placesFor(session, group).map(({ href, name: words }) => ({ href, name: t(words) }))} />
+      <Rows rows={menuEntries(session, group).map(({ href, name: words }) => ({ href, name: t(words) }))} />
       {group === 'looks' && <Looks />}
     </Page>
   )

@@ -9,6 +9,7 @@ import { Empty, Failed, Loading } from '../../../../shared/states.tsx'
 import { may } from '../../../party-life/meetings/meeting/gathering.ts'
 import { Page } from '../../../ui/Page.tsx'
 import { ErrorMessage } from '../../../ui/Wrong.tsx'
+import '../translations.ts'
 
 export function Ring() {
   const t = useT()

@@ -43,3 +43,7 @@ export function VotesShown({ votes }: Pick<Report, 'votes'>) {
     </dl>
   )
 }
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ appraisal: typeof zh }> {}
+}

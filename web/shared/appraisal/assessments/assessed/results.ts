@@ -5,3 +5,7 @@ import zh from '../i18n/results.zh.json'
 import './results.css'
 
 addTranslations({ results: zh }, { results: en })
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ results: typeof zh }> {}
+}

@@ -13,3 +13,7 @@ export const formulaInWords = (formula: string, figures?: Readonly<Record<string
     .replaceAll('/', '÷')
     .replaceAll('*', '×')
     .replaceAll(/[A-Za-z_]\w*/g, (name) => (isFact(name) ? String(figures?.[name] ?? translate(factWords[name])) : name))
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ schemes: typeof zh }> {}
+}

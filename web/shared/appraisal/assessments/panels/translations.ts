@@ -7,3 +7,7 @@ import './panels.css'
 addTranslations({ panels: zh }, { panels: en })
 
 export { useT } from '../../../i18n.ts'
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ panels: typeof zh }> {}
+}

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import type { BodyOf } from '#contract/operation'
 import { putSessionItem, putSessionStep } from '#contract/appraisal/sessions'
 import { newId } from '../../../device.ts'
-import { useT } from '../../../i18n.ts'
+import { type TranslationKey, useT } from '../../../i18n.ts'
 import { useAction } from '../../../query.ts'
 import { Refused } from './parts.tsx'
 import { type At, isLive, type Seated } from './translations.ts'
@@ -17,7 +17,7 @@ export function Steering({ params, session }: { params: At; session: Seated }) {
   const { state, leads } = session
   const take = (kind: Kind) => () => void run({ params: { ...params, stepId: newId() }, body: { kind } }).catch(() => {})
   // The second half of a double click would press whatever has come to stand there.
-  const button = (words: string, onClick: () => void, isFirst = false) => (
+  const button = (words: TranslationKey, onClick: () => void, isFirst = false) => (
     <button
       key={words}
       type="button"

@@ -24,3 +24,7 @@ export const tones = {
   CALIBRATING: 'wait',
   SETTLED: 'ok',
 } as const
+
+declare global {
+  interface TranslationKeys extends KeysOf<{ sessions: typeof zh }> {}
+}

@@ -1,0 +1,76 @@
+/** The console's features. Add a new feature's manifest here. */
+import { activation } from './administration/activation/manifest.ts'
+import { imports } from './administration/imports/manifest.ts'
+import { setup } from './administration/setup/manifest.ts'
+import { sms } from './administration/sms/manifest.ts'
+import { assessments } from './appraisal/assessments/manifest.ts'
+import { cases } from './core/cases/manifest.ts'
+import { exchange } from './core/exchange/manifest.ts'
+import { rooms } from './core/rooms/manifest.ts'
+import { agencies } from './directory/agencies/manifest.ts'
+import { holidays } from './directory/holidays/manifest.ts'
+import { maps } from './directory/maps/manifest.ts'
+import { members } from './directory/members/manifest.ts'
+import { organisations } from './directory/organisations/manifest.ts'
+import { provisions } from './directory/provisions/manifest.ts'
+import { registers } from './directory/registers/manifest.ts'
+import { admission } from './membership/admission/manifest.ts'
+import { dues } from './membership/dues/manifest.ts'
+import { statistics } from './membership/statistics/manifest.ts'
+import { transfers } from './membership/transfers/manifest.ts'
+import { duties } from './party-life/duties/manifest.ts'
+import { floating } from './party-life/floating/manifest.ts'
+import { meetings } from './party-life/meetings/manifest.ts'
+import { plans } from './party-life/plans/manifest.ts'
+import { reviews } from './party-life/reviews/manifest.ts'
+import { study } from './party-life/study/manifest.ts'
+import { identity } from './portal/identity/manifest.ts'
+import { sync } from './portal/sync/manifest.ts'
+import { partners } from './public-services/partners/manifest.ts'
+import { ratings } from './public-services/ratings/manifest.ts'
+import { reports } from './public-services/reports/manifest.ts'
+import { services } from './public-services/services/manifest.ts'
+import { stations } from './public-services/stations/manifest.ts'
+import { today } from './today/manifest.ts'
+
+export const features = [
+  activation,
+  imports,
+  setup,
+  sms,
+  assessments,
+  cases,
+  exchange,
+  rooms,
+  agencies,
+  holidays,
+  maps,
+  members,
+  organisations,
+  provisions,
+  registers,
+  admission,
+  dues,
+  statistics,
+  transfers,
+  duties,
+  floating,
+  meetings,
+  plans,
+  reviews,
+  study,
+  identity,
+  sync,
+  partners,
+  ratings,
+  reports,
+  services,
+  stations,
+  today,
+] as const
+
+declare module './ui/navigation.ts' {
+  interface Register {
+    feature: (typeof features)[number]
+  }
+}

@@ -1,0 +1,18 @@
+import { areas } from '../../ui/areas.ts'
+import { defineFeature } from '../../ui/feature.ts'
+
+export const dues = defineFeature({
+  translations: () => import('../../../shared/membership/dues/translations.ts'),
+  pages: {
+    dues: {
+      title: { zh: '党费', en: 'Dues' },
+      keywords: 'dangfei df',
+      area: areas.affairs,
+      order: 40,
+      path: '/o/:scope/dues',
+      needs: ['read:member'],
+      load: async () => (await import('./DuesPage.tsx')).DuesPage,
+    },
+  },
+  links: [[/^\/dues\/book(.*)$/, (own, search) => `/o/${own}/dues${search}`]],
+})

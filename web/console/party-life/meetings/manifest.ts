@@ -1,0 +1,25 @@
+import { pathToGathering } from '../../ui/address.ts'
+import { areas } from '../../ui/areas.ts'
+import { defineFeature } from '../../ui/feature.ts'
+import { GatheringsPage } from './gatherings/GatheringsPage.tsx'
+import './translations.ts'
+
+export const meetings = defineFeature({
+  pages: {
+    gatherings: {
+      title: { zh: '会议和活动', en: 'Gatherings' },
+      keywords: 'huiyihehuodong hyhhd',
+      area: areas.activities,
+      order: 10,
+      path: '/o/:scope/gatherings',
+      needs: ['read:gathering'],
+      component: GatheringsPage,
+    },
+  },
+  links: [
+    [/^\/meetings$/, (own) => `/o/${own}/gatherings`],
+    [/^\/meetings\/plan(.*)$/, (own, search) => `/o/${own}/gatherings/${own}/new${search}`],
+    [/^\/meetings\/([\w-]+)\/([\w-]+)\/video$/, (_own, at = '', id = '') => `${pathToGathering(at, { organisationId: at, id })}?video=yes`],
+    [/^\/meetings\/([\w-]+)\/([\w-]+)/, (_own, at = '', id = '') => pathToGathering(at, { organisationId: at, id })],
+  ],
+})

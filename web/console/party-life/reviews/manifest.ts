@@ -1,0 +1,19 @@
+import { areas } from '../../ui/areas.ts'
+import { defineFeature } from '../../ui/feature.ts'
+import { ReviewsPage } from './ReviewsPage.tsx'
+import './translations.ts'
+
+export const reviews = defineFeature({
+  pages: {
+    reviews: {
+      title: { zh: '民主评议', en: 'Reviews' },
+      keywords: 'minzhupingyi mzpy',
+      area: areas.activities,
+      order: 40,
+      path: '/o/:scope/reviews',
+      needs: ['read:review', 'read:commitment', 'publish:study'],
+      component: ReviewsPage,
+    },
+  },
+  links: [[/^\/reviews\/(?:rectifications|branch)[^?]*(?:\?of=([\w-]+))?$/, (own, at) => `/o/${at ?? own}/reviews`]],
+})

@@ -1,0 +1,18 @@
+import { areas } from '../../ui/areas.ts'
+import { defineFeature } from '../../ui/feature.ts'
+import { StudyPage } from './StudyPage.tsx'
+import './translations.ts'
+
+export const study = defineFeature({
+  pages: {
+    study: {
+      title: { zh: '学习', en: 'Study' },
+      keywords: 'xuexi xx',
+      area: areas.education,
+      order: 10,
+      path: '/o/:scope/study',
+      needs: ['publish:study', 'read:ledger'],
+      component: StudyPage,
+    },
+  },
+})

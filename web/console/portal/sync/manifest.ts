@@ -1,0 +1,16 @@
+import { areas } from '../../ui/areas.ts'
+import { defineFeature } from '../../ui/feature.ts'
+
+export const sync = defineFeature({
+  translations: () => import('./translations.ts'),
+  pages: {
+    carry: {
+      title: { zh: '送交接包', en: 'Deliver packages' },
+      keywords: 'songjiaojiebao sjjb',
+      area: areas.me,
+      order: 60,
+      path: '/me/carry',
+      load: async () => (await import('./CarryPage.tsx')).CarryPage,
+    },
+  },
+})

@@ -1,0 +1,18 @@
+import { areas } from '../../ui/areas.ts'
+import { defineFeature } from '../../ui/feature.ts'
+
+export const reports = defineFeature({
+  translations: () => import('../../../shared/public-services/reports/translations.ts'),
+  pages: {
+    reports: {
+      title: { zh: '随手拍', en: 'Reports' },
+      keywords: 'suishoupai ssp',
+      area: areas.governance,
+      order: 40,
+      path: '/reports',
+      needs: ['handle:case', 'take:case'],
+      load: async () => (await import('./ReportsPage.tsx')).ReportsPage,
+    },
+  },
+  links: [[/^\/reports(?:\/([\w-]+))?/, (_own, id) => (id === undefined ? '/reports' : `/reports?report=${id}`)]],
+})

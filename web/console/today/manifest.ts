@@ -1,0 +1,25 @@
+import { areas } from '../ui/areas.ts'
+import { defineFeature } from '../ui/feature.ts'
+import { TodayPage } from './TodayPage.tsx'
+
+export const today = defineFeature({
+  pages: {
+    today: {
+      title: { zh: '今天', en: 'Today' },
+      keywords: 'jintian jt',
+      area: areas.today,
+      order: 10,
+      path: '/',
+      component: TodayPage,
+    },
+    screen: {
+      title: { zh: '大屏', en: 'Big screen' },
+      keywords: 'daping dp',
+      area: areas.data,
+      order: 20,
+      path: '/screen',
+      needs: ['read:governance'],
+    },
+  },
+  links: [[/^\/console(\/.*)$/, (_own, path) => path ?? '']],
+})

@@ -1,0 +1,18 @@
+/** The intranet's features: its own, and the console pages that also work in this zone. */
+import { appointments } from './appointments/manifest.ts'
+import { files } from './files/manifest.ts'
+import { judging } from './judging/manifest.ts'
+import { rights } from './rights/manifest.ts'
+import { servants } from './servants/manifest.ts'
+import { features as consoleFeatures } from '../console/features.ts'
+import type { Feature, Page } from '../console/ui/feature.ts'
+import { areas } from './areas.ts'
+
+const intranetFeatures: Feature[] = [appointments, files, judging, rights, servants]
+const sharedPages = ['today', 'organisation', 'members', 'rules', 'exchange', 'holidays']
+
+export const features: Feature[] = [...consoleFeatures, ...intranetFeatures]
+
+/** Whether a page exists on the intranet. */
+export const isAvailable = (id: string, { area }: Page): boolean =>
+  sharedPages.includes(id) || area === areas.safety || area === areas.me || intranetFeatures.some(({ pages }) => id in pages)

@@ -1,0 +1,43 @@
+import { areas } from '../areas.ts'
+import { defineFeature } from '../../console/ui/feature.ts'
+
+export const servants = defineFeature({
+  pages: {
+    servants: {
+      title: { zh: '名册和职级', en: 'People and grades' },
+      keywords: 'servants',
+      area: areas.servants,
+      order: 10,
+      path: '/servants',
+      needs: ['read:personnel'],
+      load: async () => (await import('./ServantsPage.tsx')).ServantsPage,
+    },
+    decisions: {
+      title: { zh: '审批', en: 'Decisions' },
+      keywords: 'decisions',
+      area: areas.servants,
+      order: 20,
+      path: '/decisions',
+      needs: ['read:personnel'],
+      load: async () => (await import('./DecisionsPage.tsx')).DecisionsPage,
+    },
+    yearly: {
+      title: { zh: '年度考核', en: 'Yearly assessment' },
+      keywords: 'yearly',
+      area: areas.servants,
+      order: 30,
+      path: '/yearly',
+      needs: ['read:personnel'],
+      load: async () => (await import('./YearlyPage.tsx')).YearlyPage,
+    },
+    headcount: {
+      title: { zh: '公务员统计', en: 'Statistics' },
+      keywords: 'headcount',
+      area: areas.servants,
+      order: 40,
+      path: '/headcount',
+      needs: ['read:personnel'],
+      load: async () => (await import('./FiguresPage.tsx')).FiguresPage,
+    },
+  },
+})

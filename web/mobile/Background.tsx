@@ -1,0 +1,53 @@
+/** Background work of the phone app. It loads after the first page, so that no page waits for it. */
+import { lazy, type ReactNode, Suspense } from 'react'
+import { isOffice } from '#contract/roles'
+import { useSession } from '../shared/session.tsx'
+
+const Calls = lazy(async () => {
+  await firstPageShown()
+  return { default: (await import('./core/rooms/Calls.tsx')).Calls }
+})
+const Prepared = lazy(async () => {
+  await firstPageShown()
+  return { default: (await import('./portal/sync/carry/Prepared.tsx')).Prepared }
+})
+const HandIn = lazy(async () => {
+  await firstPageShown()
+  return { default: (await import('./party-life/reviews/HandIn.tsx')).HandIn }
+})
+const TrustAhead = lazy(async () => {
+  await firstPageShown()
+  // Not urgent: on a weak network the visible page gets the bandwidth first.
+  await new Promise((resolve) => setTimeout(resolve, trustListDelayMilliseconds))
+  return { default: (await import('./party-life/floating/pass/TrustAhead.tsx')).TrustAhead }
+})
+
+const trustListDelayMilliseconds = 15_000
+
+/** Waits until the browser is idle, or half a second where it cannot report that (Safari). */
+function firstPageShown(): Promise<void> {
+  return new Promise((resolve) => {
+    if ('requestIdleCallback' in window) requestIdleCallback(() => resolve(), { timeout: 3000 })
+    else setTimeout(resolve, 500)
+  })
+}
+
+/** Each part has its own Suspense boundary, so it starts as soon as it has loaded. */
+export function Background(): ReactNode {
+  // Only officers receive calls, so the phones of two million members keep no connection open.
+  const receivesCalls = useSession().me.posts.some(({ role }) => isOffice(role))
+  return (
+    <>
+      <Suspense>
+        <Prepared />
+      </Suspense>
+      <Suspense>
+        <HandIn />
+      </Suspense>
+      <Suspense>
+        <TrustAhead />
+      </Suspense>
+      <Suspense>{receivesCalls && <Calls />}</Suspense>
+    </>
+  )
+}

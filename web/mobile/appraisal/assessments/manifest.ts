@@ -1,0 +1,27 @@
+import { holds } from '#contract/roles'
+import { type Feature, page, permittedInOwnOrganisation } from '../../ui/feature.ts'
+
+export const assessments: Feature = {
+  pages: [
+    page('/assessed/:sessionId?', async () => (await import('./assessed/Assessed.tsx')).Assessed),
+    page('/assessing', async () => (await import('./assessing/Assessing.tsx')).Assessing),
+    page('/sessions/:sessionId?', async () => (await import('./sessions/Sessions.tsx')).Sessions),
+    page('/appraisal/:organisationId/:year', async () => (await import('./appraisal/Appraisal.tsx')).Appraisal),
+  ],
+  menu: [
+    {
+      section: 'branch',
+      order: 90,
+      href: '/assessed',
+      title: { zh: '年终考核', en: 'Year-end assessment' },
+      visible: permittedInOwnOrganisation('answer:assessment'),
+    },
+    {
+      section: 'life',
+      order: 50,
+      href: '/assessing',
+      title: { zh: '我的考核安排', en: 'My sessions' },
+      visible: ({ me }) => me.posts.some(({ role }) => role === 'EXPERT' || holds(role, 'answer:assessment', true)),
+    },
+  ],
+}

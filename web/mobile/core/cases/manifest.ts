@@ -1,0 +1,16 @@
+import { type Feature, page, permitted } from '../../ui/feature.ts'
+
+const servicesChunk = () => import('../../pages/services.ts')
+const meChunk = () => import('../../pages/me.ts')
+
+export const cases: Feature = {
+  translations: () => import('./translations.ts'),
+  pages: [
+    page('/news', async () => (await servicesChunk()).News, { public: true }),
+    page('/news/:id', async () => (await servicesChunk()).NewsPage, { public: true }),
+    page('/desk', async () => (await meChunk()).Desk),
+    page('/roster', async () => (await meChunk()).Roster),
+    page('/below', async () => (await meChunk()).Below),
+  ],
+  menu: [{ section: 'branch', order: 120, href: '/roster', title: { zh: '值班表', en: 'Duty roster' }, visible: permitted('handle:case') }],
+}

@@ -1,0 +1,51 @@
+/** The phone app's features. Add a new feature's manifest here. */
+import { sms } from './administration/sms/manifest.ts'
+import { assessments } from './appraisal/assessments/manifest.ts'
+import { cases } from './core/cases/manifest.ts'
+import { rooms } from './core/rooms/manifest.ts'
+import { agencies } from './directory/agencies/manifest.ts'
+import { members } from './directory/members/manifest.ts'
+import { registers } from './directory/registers/manifest.ts'
+import { admission } from './membership/admission/manifest.ts'
+import { dues } from './membership/dues/manifest.ts'
+import { transfers } from './membership/transfers/manifest.ts'
+import { floating } from './party-life/floating/manifest.ts'
+import { meetings } from './party-life/meetings/manifest.ts'
+import { plans } from './party-life/plans/manifest.ts'
+import { reviews } from './party-life/reviews/manifest.ts'
+import { study } from './party-life/study/manifest.ts'
+import { identity } from './portal/identity/manifest.ts'
+import { papers } from './portal/papers/manifest.ts'
+import { sync } from './portal/sync/manifest.ts'
+import { ratings } from './public-services/ratings/manifest.ts'
+import { reports } from './public-services/reports/manifest.ts'
+import { services } from './public-services/services/manifest.ts'
+import { stations } from './public-services/stations/manifest.ts'
+import { talents } from './public-services/talents/manifest.ts'
+import type { Feature } from './ui/feature.ts'
+
+export const features: Feature[] = [
+  sms,
+  assessments,
+  cases,
+  rooms,
+  agencies,
+  members,
+  registers,
+  admission,
+  dues,
+  transfers,
+  floating,
+  meetings,
+  plans,
+  reviews,
+  study,
+  identity,
+  papers,
+  sync,
+  ratings,
+  reports,
+  services,
+  stations,
+  talents,
+]

@@ -1,0 +1,14 @@
+import { type Feature, page, permitted } from '../../ui/feature.ts'
+
+const chunk = () => import('../../pages/meetings.ts')
+
+export const plans: Feature = {
+  translations: () => import('./translations.ts'),
+  pages: [
+    page('/year', async () => (await chunk()).Year),
+    page('/year/arrange', async () => (await chunk()).Arrange),
+    page('/year/series', async () => (await chunk()).SeriesPage),
+    page('/year/kits/:kitId', async () => (await chunk()).KitPage),
+  ],
+  menu: [{ section: 'branch', order: 10, href: '/year', title: { zh: '年度安排', en: 'The year' }, visible: permitted('read:plan') }],
+}

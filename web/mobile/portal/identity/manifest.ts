@@ -1,0 +1,47 @@
+import { isOffice } from '#contract/roles'
+import { type Feature, isMember, page, permitted } from '../../ui/feature.ts'
+
+const chunk = () => import('../../pages/me.ts')
+
+export const identity: Feature = {
+  translations: () => import('./translations.ts'),
+  pages: [
+    page('/members', async () => (await chunk()).Members),
+    page('/notices', async () => (await chunk()).Notices),
+    page('/notices/ring', async () => (await chunk()).Ring),
+    page('/me', async () => (await chunk()).Me),
+    page('/me/attendance', async () => (await chunk()).Attendance),
+    page('/me/record', async () => (await chunk()).MyRecord),
+    page('/me/looked-at', async () => (await chunk()).LookedAt),
+    page('/me/devices', async () => (await chunk()).Devices),
+    page('/me/phone', async () => (await chunk()).NewPhone),
+    page('/me/password', async () => (await chunk()).Password),
+    page('/me/reminders', async () => (await chunk()).Reminders),
+    page('/me/:name', async () => (await chunk()).MyGroup),
+    page('/agreements', async () => (await chunk()).Agreements),
+  ],
+  menu: [
+    {
+      section: 'branch',
+      order: 20,
+      href: '/members',
+      title: { zh: '本支部党员', en: 'Members of the branch' },
+      visible: permitted('write:gathering'),
+    },
+    { section: 'life', order: 10, href: '/me/attendance', title: { zh: '我的到会', en: 'My attendance' }, visible: isMember },
+    { section: 'life', order: 110, href: '/me/record', title: { zh: '我的党员信息', en: 'My member record' }, visible: isMember },
+    { section: 'account', order: 10, href: '/me/devices', title: { zh: '登录的设备', en: 'My devices' } },
+    { section: 'account', order: 20, href: '/me/phone', title: { zh: '换手机号', en: 'New number' } },
+    { section: 'account', order: 30, href: '/me/password', title: { zh: '密码', en: 'Password' } },
+    { section: 'account', order: 40, href: '/me/looked-at', title: { zh: '谁看过我的资料', en: 'Who looked at my data' } },
+    {
+      section: 'account',
+      order: 50,
+      href: '/agreements',
+      title: { zh: '双人办理', en: 'Two people' },
+      visible: ({ me }) => me.posts.some(({ role }) => isOffice(role)),
+    },
+    { section: 'looks', order: 10, href: '/notices', title: { zh: '通知', en: 'Notices' } },
+    { section: 'looks', order: 20, href: '/me/reminders', title: { zh: '提醒设置', en: 'Reminders' } },
+  ],
+}

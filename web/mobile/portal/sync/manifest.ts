@@ -1,0 +1,19 @@
+import { type Feature, page } from '../../ui/feature.ts'
+
+const carryChunk = () => import('../../pages/carry.ts')
+const meChunk = () => import('../../pages/me.ts')
+
+export const sync: Feature = {
+  translations: () => import('./translations.ts'),
+  pages: [
+    page('/carry', async () => (await carryChunk()).CarryOut),
+    page('/carry/others', async () => (await carryChunk()).CarryOthers),
+    page('/sync', async () => (await meChunk()).Outbox),
+    page('/conflicts/:organisationId', async () => (await meChunk()).Conflicts),
+  ],
+  menu: [
+    { section: 'account', order: 60, href: '/sync', title: { zh: '本机保存的内容', en: 'Kept on this phone' } },
+    { section: 'account', order: 70, href: '/carry', title: { zh: '带出去', en: 'Send by hand' } },
+    { section: 'account', order: 80, href: '/carry/others', title: { zh: '替人带', en: 'Carry for others' } },
+  ],
+}
