@@ -1,5 +1,4 @@
 /** Checks entry points, dependency direction, import cycles, and that the platform uses no domain terms. See docs/architecture.md. */
-import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -7,6 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { platformTables } from '#platform'
 import { modules } from '../intranet.ts'
 import { filesBelow, type Import, importsOf, findCycles } from './importGraph.ts'
+import { migrationChecksums } from './migrationChecksums.ts'
 import published from './migrations.json' with { type: 'json' }
 
 const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
@@ -295,16 +295,13 @@ test('every table that a migration makes has its place declared, and a distribut
 
 // Was: a migration that installations had applied was edited, and none of them started again.
 test('a migration that was published stays as it is', () => {
-  const now = migrations.map((file) => {
-    const hash = createHash('sha256').update(readFileSync(join(projectRoot, file)))
-    return `${file.replace(/^server\/(modules\/[^/]+\/)?/, '').replace('migrations/', '')} ${hash.digest('hex').slice(0, 12)}`
-  })
+  const now = migrationChecksums(projectRoot)
   expect(
     published.filter((one) => !now.includes(one)),
-    'put it back, and add a new file instead',
+    'restore the file and add a new migration; if it was never committed, run npm run generate',
   ).toEqual([])
   expect(
     now.filter((one) => !published.includes(one)),
-    'add these lines to migrations.json',
+    'run npm run generate',
   ).toEqual([])
 })

@@ -4,6 +4,7 @@ import pg from 'pg'
 import { expect, test } from 'vitest'
 import { createTestDatabase } from '#test-app'
 import { dictionaryFile, readTables, type Table, write } from './dictionary.ts'
+import { renderRowTypes, rowTypesFile } from './rowTypes.ts'
 
 async function tables(): Promise<Table[]> {
   const place = await createTestDatabase('intranet')
@@ -36,4 +37,8 @@ test('every table has a comment, and every column that is not obvious', async ()
 
 test('docs/data-dictionary.md is what the generator writes', async () => {
   expect(await readFile(dictionaryFile, 'utf8')).toBe(write(await tables()))
+})
+
+test('the generated row types match the schema; otherwise run npm run generate', async () => {
+  expect(await readFile(rowTypesFile, 'utf8')).toBe(renderRowTypes(await tables()))
 })

@@ -1,6 +1,6 @@
 /**
  * The data dictionary: every table and column with its comment, read from a migrated database.
- * `node start.mjs server/test/dictionary.ts` writes docs/data-dictionary.md; a test fails when the file is stale.
+ * `npm run generate` writes docs/data-dictionary.md; a test fails when the file is stale.
  */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -10,6 +10,7 @@ import pg from 'pg'
 import { migrate, migrationFolders, platformTables } from '#platform'
 import { modules } from '../intranet.ts'
 import { startPostgres } from '../postgres.ts'
+import { renderRowTypes, rowTypesFile } from './rowTypes.ts'
 
 export const dictionaryFile = fileURLToPath(new URL('../../docs/data-dictionary.md', import.meta.url))
 
@@ -54,7 +55,7 @@ export function write(tables: readonly Table[]): string {
     const security = placed?.open === undefined ? ' · behind row-level security' : ` · open: ${placed.open}`
     const master = placed?.master === undefined ? '' : ` · master: ${placed.master}`
     const rows = table.columns.map(
-      ({ name, type, required, comment }) => `| \`${name}\` | ${type}${required ? '' : ' or nothing'} | ${cell(comment ?? '')} |`,
+      ({ name, type, required, comment }) => `| \`${name}\` | ${type}${required ? '' : ', nullable'} | ${cell(comment ?? '')} |`,
     )
     return [
       `## ${table.name}`,
@@ -63,7 +64,7 @@ export function write(tables: readonly Table[]): string {
       '',
       `*${place}${master}${security}*`,
       '',
-      '| column | type | what it is |',
+      '| column | type | description |',
       '| --- | --- | --- |',
       ...rows,
     ].join('\n')
@@ -71,9 +72,9 @@ export function write(tables: readonly Table[]): string {
   return [
     '# 数据字典 / Data dictionary',
     '',
-    'Generated from the comments in the migrations by `node start.mjs server/test/dictionary.ts`; do not edit.',
+    'Generated from the comments in the migrations by `npm run generate`; do not edit.',
     '',
-    'A column without a sentence is what its name says in docs/glossary.md: `id` and `…_id` identify, `county` is the six-digit code of the county',
+    'A column without a description is explained in docs/glossary.md: `id` and `…_id` are identifiers, `county` is the six-digit code of the county',
     'and the distribution key, `version` counts changes. A table with a master is written in that zone and copied to the other; of all others each',
     'zone has its own rows.',
     '',
@@ -82,14 +83,17 @@ export function write(tables: readonly Table[]): string {
   ].join('\n')
 }
 
-async function generate(): Promise<void> {
+/** Migrates a temporary database, then writes the data dictionary and the row types. */
+export async function writeSchemaFiles(): Promise<void> {
   const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-dictionary-'))
   const server = await startPostgres({ dataDir, durable: false, sharedBuffers: '128MB' })
   try {
     await migrate(server.url, migrationFolders(modules))
     const client = new pg.Client({ connectionString: server.url })
     await client.connect()
-    await writeFile(dictionaryFile, write(await readTables(client)))
+    const tables = await readTables(client)
+    await writeFile(dictionaryFile, write(tables))
+    await writeFile(rowTypesFile, renderRowTypes(tables))
     await client.end()
   } finally {
     await server.stop()
@@ -97,4 +101,4 @@ async function generate(): Promise<void> {
   }
 }
 
-if (import.meta.main) await generate()
+if (import.meta.main) await writeSchemaFiles()

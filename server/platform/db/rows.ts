@@ -75,3 +75,9 @@ export function update(table: string, key: Row, row: Row): RawBuilder<unknown> {
  */
 export const save = (table: string, before: object | undefined, key: Row, row: Row, first: Row = {}): RawBuilder<unknown> =>
   before === undefined ? insert(table, { ...key, ...first, ...row }) : update(table, key, row)
+
+/** The row type of each table, by `schema.table`. Filled by `server/rows.generated.d.ts`. */
+export interface TableRows {}
+
+/** A row as a query returns it: `Pick<TableRow<'platform.file'>, 'id'>`. JSON columns are `unknown`. Run `npm run generate` after a migration. */
+export type TableRow<Name extends keyof TableRows> = TableRows[Name]

@@ -12,12 +12,15 @@ import {
   save,
   type Services,
   sql,
+  type TableRow,
   transact,
   validationError,
 } from '#platform'
 import { calendarEdition, dayOf, holidayScheduleProblems, setEnteredSchedules } from '#rules'
 
-type Schedule = ReturnsOf<typeof putHolidaySchedule>
+/** The plain columns take their types from the schema, and the JSON columns from the contract. */
+type Schedule = Pick<TableRow<'holidays.schedule'>, 'year' | 'source' | 'version' | 'updatedAt'> &
+  Pick<ReturnsOf<typeof putHolidaySchedule>, 'holidays' | 'workdays'>
 
 const reloadMilliseconds = 60_000
 

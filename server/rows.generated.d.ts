@@ -1,0 +1,2201 @@
+// Written by `npm run generate`; do not edit.
+import '#platform'
+
+declare module './platform/db/rows.ts' {
+  interface TableRows {
+    'platform.account': {
+      id: string
+      name: string
+      phoneHash: Buffer
+      phoneSealed: Buffer
+      passwordHash: string | null
+      subjectId: string | null
+      createdAt: string
+      closedAt: string | null
+      personId: string | null
+    }
+    'platform.agreement': {
+      county: string
+      id: string
+      operation: string
+      needs: string
+      nodeId: string
+      path: string
+      about: unknown
+      askedSealed: Buffer
+      hash: Buffer
+      accountId: string
+      postId: string
+      byName: string
+      concerns: string[]
+      fetched: boolean
+      state: string
+      madeAt: string
+      goodUntil: string
+      decidedBy: string | null
+      decidedByName: string
+      decidedAt: string | null
+      reason: string
+      matter: Buffer | null
+    }
+    'platform.attempt': {
+      kind: string
+      key: Buffer
+      windowStart: string
+      count: number
+    }
+    'platform.audit': {
+      county: string
+      id: string
+      at: string
+      operation: string
+      accountId: string | null
+      actorName: string
+      postId: string | null
+      postRole: string | null
+      purpose: string | null
+      subjectId: string | null
+      rowCount: number
+      transaction: string
+      postNodeId: string | null
+    }
+    'platform.blob': {
+      sha256: Buffer
+      bytes: number
+      mediaType: string
+      storedAt: string
+    }
+    'platform.event': {
+      county: string
+      id: string
+      position: number
+      transaction: string
+      type: string
+      nodeId: string
+      path: string
+      subjectId: string
+      accountId: string | null
+      postId: string | null
+      data: unknown
+      at: string
+    }
+    'platform.file': {
+      id: string
+      accountId: string
+      sha256: Buffer
+      sourceSha256: Buffer
+      name: string
+      mediaType: string
+      bytes: number
+      createdAt: string
+      ofOffice: boolean
+    }
+    'platform.notification': {
+      accountId: string
+      id: string
+      at: string
+      kind: string
+      title: unknown
+      body: unknown
+      because: unknown
+      href: string
+      readAt: string | null
+      digestedAt: string | null
+      once: string
+    }
+    'platform.notification_choice': {
+      accountId: string
+      muted: string[]
+      digest: boolean
+      sms: boolean
+    }
+    'platform.one_time_code': {
+      phoneHash: Buffer
+      codeHash: Buffer
+      expiresAt: string
+      attempts: number
+      seed: Buffer | null
+    }
+    'platform.outgoing': {
+      id: string
+      sealed: Buffer
+      madeAt: string
+      goodUntil: string
+      tries: number
+      nextTryAt: string
+    }
+    'platform.post': {
+      id: string
+      accountId: string
+      role: string
+      nodeId: string
+      fromDay: string
+      untilDay: string | null
+      grantedBy: string | null
+      grantedAt: string
+    }
+    'platform.projection': {
+      name: string
+      transaction: string
+      position: number
+      movedAt: string
+      failure: string | null
+    }
+    'platform.push_subscription': {
+      accountId: string
+      deviceId: string
+      addressHash: Buffer
+      subscriptionSealed: Buffer
+      createdAt: string
+    }
+    'platform.rekeyed': {
+      name: string
+      bears: string
+      after: string[] | null
+      done: boolean
+    }
+    'platform.session': {
+      id: string
+      accountId: string
+      tokenHash: Buffer
+      deviceId: string
+      deviceName: string
+      createdAt: string
+      usedOn: string
+      expiresAt: string
+      revokedAt: string | null
+      provenAt: string
+    }
+    'platform.text_message': {
+      accountId: string
+      id: string
+      at: string
+      body: string
+    }
+    'platform.trusted_key': {
+      purpose: string
+      kid: string
+      holderId: string | null
+      name: string
+      area: string
+      publicX: string
+      publicY: string
+      validFrom: string
+      validUntil: string | null
+    }
+    'platform.withdrawal': {
+      purpose: string
+      kid: string
+      asOf: string
+      at: string
+      byName: string
+      reason: string
+    }
+    'platform.witness_end': {
+      publicKey: string
+      number: number
+      hash: Buffer
+      at: string
+      signature: Buffer
+    }
+    'areas.area': {
+      code: string
+      name: string
+      shortName: string
+      level: string
+      parentCode: string | null
+      above: string[]
+      children: number
+      pinyin: string
+      initials: string
+    }
+    'organisations.affiliation': {
+      organisationId: string
+      validFrom: string
+      validTo: string | null
+      parentId: string | null
+      path: string
+      nameFull: string
+      name: string
+      shortName: string
+    }
+    'organisations.change': {
+      id: string
+      organisationId: string
+      organisationName: string
+      kind: string
+      documentNo: string
+      decidedOn: string
+      effectiveOn: string
+      note: string
+      otherId: string | null
+      content: unknown
+      contentHash: Buffer
+      byAccount: string
+      byName: string
+      at: string
+    }
+    'organisations.exception': {
+      organisationId: string
+      ruleId: string
+      documentNo: string
+      reason: string
+      fromDay: string
+      untilDay: string | null
+    }
+    'organisations.go_live': {
+      organisationId: string
+      day: string
+    }
+    'organisations.organisation': {
+      id: string
+      orgCode: string | null
+      nameFull: string
+      name: string
+      shortName: string
+      pinyin: string
+      initials: string
+      kind: string
+      sector: string
+      unitSituation: string
+      units: unknown
+      parentId: string | null
+      path: string
+      county: string
+      areaCode: string
+      establishedOn: string
+      dissolvedOn: string | null
+      children: number
+      below: number
+      version: number
+      leaderId: string | null
+      particulars: unknown
+      establishedPrecision: string
+    }
+    'organisations.term': {
+      organisationId: string
+      seq: number
+      startOn: string
+      nominalEndOn: string
+      extendedTo: string | null
+      seats: unknown
+    }
+    'agencies.agency': {
+      id: string
+      name: string
+      kind: string
+      areaCode: string
+      county: string
+      parentId: string | null
+      path: string
+      address: string
+      phone: string
+      hours: string
+      closedOn: string | null
+      successorId: string | null
+      version: number
+    }
+    'agencies.charge': {
+      areaCode: string
+      matter: string
+      agencyId: string
+    }
+    'agencies.served_bounds': {
+      areaCode: string
+      west: number
+      east: number
+      south: number
+      north: number
+    }
+    'provisions.confirmation': {
+      ruleId: string
+      ruleVersion: string
+      byName: string
+      confirmedAt: string
+    }
+    'provisions.provision': {
+      id: string
+      county: string
+      ruleId: string
+      fromDay: string
+      params: unknown
+      source: string
+      article: string | null
+      byName: string
+      madeAt: string
+      contentHash: Buffer
+    }
+    'holidays.schedule': {
+      year: number
+      source: string
+      holidays: unknown
+      workdays: unknown
+      version: number
+      updatedAt: string
+    }
+    'persons.person': {
+      id: string
+      name: string
+      identitySealed: Buffer | null
+      identityHash: Buffer | null
+      provenOn: string | null
+      counties: string[]
+    }
+    'registers.entry': {
+      county: string
+      id: string
+      version: number
+      latest: boolean
+      register: string
+      organisationId: string
+      path: string
+      name: string
+      foundBy: string
+      answers: unknown
+      untilOn: string | null
+      gone: boolean
+      batchId: string | null
+      accountId: string | null
+      byName: string
+      onDay: string
+      outline: unknown
+    }
+    'maps.base': {
+      areaCode: string
+      kind: string
+      approval: string
+      addressSealed: Buffer | null
+    }
+    'maps.boundary': {
+      areaCode: string
+      place: number
+      name: string
+      code: string | null
+      rings: unknown
+    }
+    'members.affiliation': {
+      county: string
+      id: string
+      memberId: string
+      organisationId: string
+      validFrom: string
+      validTo: string | null
+      groupId: string | null
+      said: boolean
+    }
+    'members.change': {
+      county: string
+      id: string
+      memberId: string
+      organisationId: string
+      onDay: string
+      kind: string
+      gain: number
+      otherId: string | null
+      paper: string
+      recordedAt: string
+      place: number
+    }
+    'members.member': {
+      county: string
+      id: string
+      organisationId: string
+      path: string
+      groupId: string | null
+      name: string
+      pinyin: string
+      initials: string
+      gender: string
+      identitySealed: Buffer
+      identityHash: Buffer
+      identityMasked: string
+      ethnicity: string
+      bornOn: string
+      education: string
+      stage: string
+      joinedOn: string | null
+      fullMemberOn: string | null
+      work: string
+      phoneSealed: Buffer | null
+      phoneHash: Buffer | null
+      phoneMasked: string
+      landline: string
+      address: string
+      membership: string
+      contact: string
+      lostContactSince: string | null
+      mobility: string
+      flowDestination: string
+      rightsSuspendedUntil: string | null
+      version: number
+      contentHash: Buffer
+      plain: string
+      upper: string
+      leftOn: string | null
+      formerCounties: string[]
+      earlierStages: unknown
+      phoneBy: string | null
+      formerSealed: Buffer | null
+      monthOnly: unknown
+    }
+    'members.rest': {
+      county: string
+      memberId: string
+      fromDay: string
+      untilDay: string
+    }
+    'members.tally': {
+      county: string
+      organisationId: string
+      path: string
+      allMembers: number
+      fullMembers: number
+      floating: number
+    }
+    'exchange.held': {
+      stamp: number
+      number: number
+      previous: number
+      code: string
+    }
+    'exchange.incoming': {
+      stream: string
+      key: string
+      stamp: number
+      place: number
+      valueSealed: Buffer | null
+      waits: boolean
+      refusal: unknown
+    }
+    'exchange.journal': {
+      id: number
+      at: string
+      code: string
+      numbers: number[]
+    }
+    'exchange.link': {
+      isIt: boolean
+      peer: unknown
+      offered: unknown
+      offeredBy: string | null
+      offeredByName: string | null
+      clock: number
+      heard: unknown
+      typed: number | null
+      reach: number
+      owesReceipt: boolean
+    }
+    'exchange.notice': {
+      id: string
+      organisationId: string
+      title: string
+      text: string
+      fromOn: string
+      untilOn: string
+      contentHash: string
+    }
+    'exchange.notice_shown': {
+      id: string
+      contentHash: string
+      fromOn: string
+      untilOn: string
+    }
+    'exchange.outgoing': {
+      stream: string
+      key: string
+      turn: number
+      valueSealed: Buffer
+      packageId: string | null
+      keptBy: string | null
+    }
+    'exchange.package': {
+      id: string
+      number: number
+      stamp: number
+      previous: number
+      code: string
+      count: number
+      letterSealed: Buffer
+      madeAt: string
+      madeBy: string
+      madeByName: string
+      approvedByName: string | null
+      hasLeft: boolean
+      confirmedAt: string | null
+      emptied: unknown
+    }
+    'exchange.roster_due': {
+      organisationId: string
+    }
+    'cases.calendar': {
+      one: boolean
+      edition: Buffer
+    }
+    'cases.case': {
+      county: string
+      id: string
+      number: string
+      procedure: string
+      version: number
+      state: string
+      areaCode: string
+      applicantId: string | null
+      openedOn: string
+      dueOn: string | null
+      lookOn: string | null
+      closedOn: string | null
+      entries: number
+      keySealed: Buffer | null
+      secretSealed: Buffer | null
+      secretHash: Buffer | null
+      organisationId: string | null
+      filed: string | null
+      receivedBy: string
+      late: boolean
+      shownBelow: string | null
+      shownOn: string | null
+      aboutId: string | null
+      dueAt: string | null
+      tripsBefore: number | null
+      tripsNow: number | null
+      packed: boolean
+      former: string | null
+    }
+    'cases.concerned': {
+      county: string
+      caseId: string
+      field: string
+      name: string
+      identitySealed: Buffer | null
+      identityHash: Buffer | null
+      phoneSealed: Buffer | null
+      phoneHash: Buffer | null
+      memberId: string | null
+      openedOn: string
+    }
+    'cases.entry': {
+      county: string
+      id: string
+      caseId: string
+      place: number
+      step: string
+      side: string
+      nodeId: string | null
+      accountId: string | null
+      onDay: string
+      at: string
+      state: string
+      answers: Buffer | null
+      byName: string | null
+    }
+    'cases.lease': {
+      county: string
+      id: string
+      nodeId: string
+      accountId: string
+      first: string
+      count: number
+      at: string
+    }
+    'cases.packed': {
+      county: string
+      caseId: string
+      entries: Buffer
+    }
+    'cases.slip': {
+      county: string
+      id: string
+      number: string
+      caseId: string
+      nodeId: string
+      takenOn: string
+      secretSealed: Buffer | null
+      secretHash: Buffer | null
+    }
+    'cases.turn': {
+      county: string
+      id: string
+      caseId: string
+      side: string
+      nodeId: string | null
+      path: string | null
+      personId: string | null
+      since: string
+      dueOn: string | null
+      doneOn: string | null
+      raised: boolean
+      first: boolean
+      may: string
+      hands: string[]
+      remindOn: string | null
+      stands: string | null
+      dueAt: string | null
+      follows: boolean
+      standsInFor: string | null
+    }
+    'certificates.edition': {
+      county: string
+      caseId: string
+      edition: number
+      place: number
+      office: string
+      issuedAt: string
+      state: string
+      endedOn: string | null
+      actId: string | null
+      reason: Buffer | null
+    }
+    'services.catalogue_confirmation': {
+      organisationId: string
+      byName: string
+      confirmedAt: string
+    }
+    'services.past_sheet': {
+      id: string
+      nodeId: string
+      name: string
+      byName: string
+      madeAt: string
+      cases: number
+    }
+    'services.version': {
+      code: string
+      version: number
+      fromDay: string
+      item: unknown
+      amendmentId: string
+      source: string
+      byName: string
+      madeAt: string
+      contentHash: Buffer
+    }
+    'reports.book': {
+      county: string
+      version: number
+      book: unknown
+      byName: string
+      onDay: string
+    }
+    'reports.report': {
+      county: string
+      id: string
+      number: string
+      areaCode: string
+      category: string
+      ownership: string
+      source: string
+      words: string
+      address: string
+      spot: number[] | null
+      photoHash: Buffer | null
+      madeAt: string
+      movedAt: string
+      state: string
+      isOpen: boolean
+      entries: number
+      holderId: string | null
+      dueAt: string | null
+      unit: string | null
+      unitId: string | null
+      answerBy: string | null
+      answeredAt: string | null
+      handovers: number
+      forwarded: number
+      reopened: boolean
+      solved: boolean | null
+      verdict: string | null
+      others: number
+      repeats: number
+      shownArea: string | null
+      shownSpot: number[] | null
+      summary: string
+      photoIds: string[]
+      version: number
+      withdrawn: boolean
+      mentions: boolean
+    }
+    'reports.reporter': {
+      county: string
+      id: string
+      sealed: Buffer
+      unsealed: unknown
+    }
+    'reports.token': {
+      county: string
+      id: string
+      caseId: string | null
+      secretHash: Buffer
+      part: string
+      isTold: boolean
+      madeAt: string
+      ownCaseId: string | null
+      wasComplaint: boolean
+    }
+    'partners.delivery': {
+      county: string
+      id: string
+      partnerId: string
+      type: string
+      subject: string
+      data: unknown
+      madeAt: string
+      state: string
+      nextAt: string
+      attempts: number
+      failure: string | null
+      status: number | null
+    }
+    'partners.order': {
+      county: string
+      partnerId: string
+      orderNumber: string
+      tokenId: string
+      caseId: string
+      number: string
+    }
+    'partners.partner': {
+      id: string
+      agencyId: string
+      county: string
+      name: string
+      kind: string
+      keyHash: Buffer | null
+      webhook: string
+      signingSealed: Buffer
+      version: number
+      keyedBy: string | null
+    }
+    'stations.day': {
+      county: string
+      stationId: string
+      day: string
+      taken: number
+      ahead: number
+    }
+    'stations.ticket': {
+      county: string
+      stationId: string
+      day: string
+      number: number
+      id: string
+      lane: string
+      state: string
+      desk: number | null
+      calls: number
+    }
+    'rooms.invitation': {
+      county: string
+      roomId: string
+      id: string
+      byName: string
+      until: string
+    }
+    'rooms.message': {
+      county: string
+      roomId: string
+      id: string
+      at: string
+      seatId: string | null
+      text: unknown
+    }
+    'rooms.picture': {
+      county: string
+      roomId: string
+      id: string
+      at: string
+      use: string
+      seatId: string
+      byName: string
+      ofName: string
+      ofAccountId: string | null
+    }
+    'rooms.recording': {
+      county: string
+      roomId: string
+      id: string
+      accountId: string | null
+      name: string
+      startedAt: string
+      seconds: number
+    }
+    'rooms.ring': {
+      county: string
+      roomId: string
+      accountId: string
+      whom: string
+      byName: string
+      at: string
+      state: string
+    }
+    'rooms.room': {
+      county: string
+      id: string
+      organisationId: string
+      kind: string
+      subjectId: string
+      title: string
+      href: string
+      openedAt: string
+      endedAt: string | null
+      recordingSince: string | null
+      recordingSeatId: string | null
+      shownId: string | null
+    }
+    'rooms.seat': {
+      county: string
+      roomId: string
+      id: string
+      accountId: string | null
+      invitationId: string | null
+      name: string
+      part: string
+      since: string
+      consents: boolean | null
+      consentedAt: string | null
+      removed: boolean
+    }
+    'rooms.span': {
+      county: string
+      roomId: string
+      id: string
+      seatId: string
+      cameAt: string
+      wentAt: string | null
+    }
+    'meetings.amendment': {
+      county: string
+      id: string
+      gatheringId: string
+      at: string
+      accountId: string
+      byName: string
+      field: string
+      old: string
+      new: string
+      reason: string
+    }
+    'meetings.attendance': {
+      county: string
+      gatheringId: string
+      memberId: string
+      name: string
+      capacity: string
+      hasVote: boolean
+      expected: boolean
+      state: string
+      leaveReason: string | null
+      leaveNote: string
+      confirmedBy: string | null
+      deviceAt: string | null
+      confirmedAt: string | null
+      comingAt: string | null
+      markedBy: string | null
+    }
+    'meetings.contribution': {
+      county: string
+      id: string
+      gatheringId: string
+      memberId: string
+      name: string
+      text: string
+      fileId: string | null
+      deviceAt: string
+      receivedAt: string
+      counts: boolean | null
+      decidedName: string
+    }
+    'meetings.exemption': {
+      county: string
+      id: string
+      organisationId: string
+      path: string
+      memberId: string
+      name: string
+      year: number
+      reason: string
+      endedOn: string | null
+      byName: string
+      visits: unknown
+      version: number
+    }
+    'meetings.gathering': {
+      county: string
+      id: string
+      organisationId: string
+      path: string
+      groupId: string | null
+      title: string
+      state: string
+      mode: string
+      place: string
+      plannedStart: string
+      plannedEnd: string | null
+      actualStart: string | null
+      actualEnd: string | null
+      heldOn: string | null
+      hostId: string | null
+      hostName: string
+      recorderAccountId: string | null
+      recorderName: string
+      confirmedAccountId: string | null
+      confirmedName: string
+      confirmedAt: string | null
+      agenda: unknown
+      speeches: unknown
+      minutes: string
+      resolutions: unknown
+      fileIds: string[]
+      lateEntry: boolean
+      lateReason: string
+      cancelReason: string
+      digest: Buffer | null
+      expected: number
+      present: number
+      version: number
+      contentHash: Buffer
+      recordHash: Buffer | null
+      guests: unknown
+      told: unknown
+      hands: string[]
+      revision: number
+      revisedAt: string
+    }
+    'meetings.segment': {
+      county: string
+      id: string
+      gatheringId: string
+      kind: string
+      place: number
+      valid: boolean | null
+      eligible: number | null
+      present: number | null
+      need: number | null
+      sentence: unknown
+      ruleId: string | null
+      ruleVersion: string | null
+      plannedStart: string
+    }
+    'meetings.signature': {
+      county: string
+      gatheringId: string
+      capacity: string
+      accountId: string
+      byName: string
+      at: string
+    }
+    'study.collective': {
+      county: string
+      gatheringId: string
+      organisationId: string
+      items: unknown
+      addedLater: boolean
+      version: number
+    }
+    'study.learned': {
+      county: string
+      gatheringId: string
+      memberId: string
+      organisationId: string
+      path: string
+      heldOn: string
+      minutes: number
+      training: boolean
+    }
+    'study.pack': {
+      county: string
+      id: string
+      organisationId: string
+      path: string
+      title: string
+      summary: string
+      parts: unknown
+      bytes: number
+      minutes: number
+      expiresOn: string | null
+      publishedAt: string
+      withdrawnAt: string | null
+      withdrawReason: string
+      version: number
+      contentHash: Buffer
+    }
+    'study.question': {
+      county: string
+      id: string
+      organisationId: string
+      path: string
+      memberId: string
+      byName: string
+      packId: string | null
+      about: string
+      text: string
+      askedAt: string
+      answer: string
+      answeredBy: string
+      answeredAt: string | null
+    }
+    'reviews.amendment': {
+      county: string
+      id: string
+      organisationId: string
+      year: string
+      memberId: string
+      path: string
+      at: string
+      accountId: string
+      byName: string
+      field: string
+      sealed: Buffer
+    }
+    'reviews.box': {
+      county: string
+      organisationId: string
+      year: string
+      id: string
+      keySealed: Buffer
+      keeperId: string | null
+      lost: boolean
+    }
+    'reviews.keeper': {
+      id: string
+      seenAt: string
+      doubtedAt: string | null
+    }
+    'reviews.oath': {
+      county: string
+      gatheringId: string
+      organisationId: string
+      path: string
+      note: string
+    }
+    'reviews.person': {
+      county: string
+      organisationId: string
+      year: string
+      memberId: string
+      path: string
+      name: string
+      probationary: boolean
+      assessmentSealed: Buffer | null
+      paper: unknown
+      phones: unknown
+      masses: unknown
+      grade: string | null
+      opinionSealed: Buffer | null
+      version: number
+    }
+    'reviews.review': {
+      county: string
+      organisationId: string
+      year: string
+      path: string
+      state: string
+      gatheringId: string | null
+      preparation: unknown
+      people: number
+      massVoters: number
+      overReason: string
+      ruleVersion: string | null
+      closedOn: string | null
+      closedByName: string
+      version: number
+      ballots: number
+    }
+    'reviews.talk': {
+      county: string
+      id: string
+      organisationId: string
+      path: string
+      day: string
+      memberId: string
+      name: string
+      otherMemberId: string
+      otherName: string
+    }
+    'reviews.voter': {
+      county: string
+      organisationId: string
+      year: string
+      memberId: string
+      path: string
+      blinded: Buffer | null
+    }
+    'duties.duty': {
+      county: string
+      organisationId: string
+      path: string
+      ruleId: string
+      period: string
+      periodStart: string
+      periodEnd: string
+      state: string
+      required: number
+      done: number
+      gatheringIds: string[]
+      why: unknown
+      ruleVersion: string
+      metOn: string | null
+    }
+    'duties.outlook': {
+      county: string
+      organisationId: string
+      path: string
+      lookAgainOn: string
+      remindedOn: string | null
+    }
+    'floating.copy': {
+      county: string
+      id: string
+      passId: string
+      kind: string
+      list: number
+      place: number
+      status: number
+      kid: string
+      text: string
+      twin: string
+      keyThumbprint: string | null
+      madeAt: string
+    }
+    'floating.door_check': {
+      county: string
+      id: string
+      organisationId: string
+      path: string
+      gatheringId: string
+      memberId: string | null
+      copyId: string | null
+      outcome: string
+      sentence: unknown
+      name: string
+      branch: string
+      admitted: boolean
+      note: string
+      byName: string
+      deviceAt: string
+      receivedAt: string
+      elsewhere: boolean
+      contentHash: Buffer
+    }
+    'floating.entry': {
+      county: string
+      id: string
+      registrationId: string
+      action: string
+      onDay: string
+      at: string
+      side: string
+      byName: string
+      how: string
+      note: string
+      contentHash: Buffer
+      letterOf: string | null
+      letterCode: string | null
+    }
+    'floating.host_place': {
+      county: string
+      organisationId: string
+      address: string
+      hours: string
+      languages: string[]
+      route: string
+      phone: string
+      takesIn: boolean
+      version: number
+    }
+    'floating.issuer_key': {
+      county: string
+      kid: string
+      id: string
+      organisationId: string
+      privateSealed: Buffer
+    }
+    'floating.letter_count': {
+      county: string
+      organisationId: string
+      year: number
+      last: number
+    }
+    'floating.open_gathering': {
+      county: string
+      gatheringId: string
+      organisationId: string
+    }
+    'floating.opinion': {
+      county: string
+      registrationId: string
+      year: number
+      text: string
+      hostName: string
+      byName: string
+      at: string
+    }
+    'floating.participation': {
+      county: string
+      id: string
+      registrationId: string | null
+      memberId: string
+      name: string
+      organisationId: string
+      path: string
+      hostCounty: string | null
+      hostId: string | null
+      hostPath: string | null
+      hostName: string
+      gatheringId: string | null
+      outside: string | null
+      title: string
+      kinds: string[]
+      onDay: string
+      attendance: string
+      recordedBy: string
+      dispute: string | null
+      disputedAt: string | null
+      outcome: string | null
+      answer: string | null
+      answeredBy: string | null
+      answeredAt: string | null
+    }
+    'floating.pass': {
+      county: string
+      id: string
+      number: string
+      registrationId: string
+      memberId: string
+      issuerId: string
+      state: string
+      issuedOn: string
+      validUntil: string
+      coSignedId: string | null
+      coSignedOn: string | null
+      reason: string
+      madeAt: string
+    }
+    'floating.registration': {
+      county: string
+      id: string
+      memberId: string
+      name: string
+      phoneMasked: string
+      organisationId: string
+      path: string
+      reason: string
+      areaCode: string
+      place: string
+      unit: string
+      fixed: boolean
+      outOn: string
+      expectedBackOn: string | null
+      contactId: string | null
+      contactName: string
+      note: string
+      state: string
+      hostCounty: string | null
+      hostId: string | null
+      hostPath: string | null
+      branchId: string | null
+      branchPath: string | null
+      groupId: string | null
+      guestPostId: string | null
+      reportedOn: string | null
+      issuedOn: string | null
+      validUntil: string | null
+      movedOn: string | null
+      lostSince: string | null
+      lastContactOn: string | null
+      lastReportOn: string | null
+      lastTookPartOn: string | null
+      clocks: unknown
+      clockedOn: string
+      remindedOn: string | null
+      contentHash: Buffer
+      version: number
+      hands: string[]
+    }
+    'plans.kit': {
+      county: string
+      id: string
+      organisationId: string
+      month: string
+      title: string
+      agenda: unknown
+      reading: string
+      task: string
+      fileIds: string[]
+      publishedAt: string
+      withdrawnAt: string | null
+      version: number
+      contentHash: Buffer
+    }
+    'plans.market_days': {
+      county: string
+      organisationId: string
+      market: unknown
+      marketWish: string
+      version: number
+    }
+    'plans.series': {
+      county: string
+      id: string
+      organisationId: string
+      title: string
+      kinds: string[]
+      groupId: string | null
+      months: number[]
+      dayRule: unknown
+      startTime: string
+      minutes: number
+      mode: string
+      place: string
+      fromDay: string
+      untilDay: string | null
+      version: number
+      contentHash: Buffer
+    }
+    'papers.feed': {
+      accountId: string
+      id: string
+      tokenHash: Buffer
+      organisationId: string | null
+      label: string
+      createdAt: string
+      readOn: string | null
+    }
+    'papers.yearbook': {
+      county: string
+      id: string
+      organisationId: string
+      accountId: string
+      postId: string
+      year: number
+      form: string
+      state: string
+      origin: string
+      done: number
+      total: number
+      fileId: string | null
+      bytes: number | null
+      sha256: Buffer | null
+      failure: unknown
+      askedAt: string
+      finishedAt: string | null
+    }
+    'statistics.closed': {
+      county: string
+      organisationId: string
+      year: number
+      turn: number
+      stood: string
+      kind: string
+      name: string
+      living: boolean
+      known: string[] | null
+      lockedAt: string | null
+      byName: string | null
+      days: unknown
+    }
+    'statistics.count': {
+      county: string
+      organisationId: string
+      year: number
+      counties: string[]
+      parts: unknown
+      isFinal: boolean
+      askedAt: string
+    }
+    'statistics.national': {
+      county: string
+      organisationId: string
+      path: string
+      rowsSealed: Buffer
+      onDay: string
+      byName: string
+    }
+    'statistics.person': {
+      county: string
+      organisationId: string
+      year: number
+      memberId: string
+      name: string
+      stage: string
+      gender: string
+      ethnicity: string
+      bornIn: number
+      education: string
+    }
+    'dues.assessment': {
+      county: string
+      id: string
+      memberId: string
+      place: number
+      fromMonth: string
+      untilMonth: string | null
+      anew: boolean
+      monthly: number
+      sealed: Buffer | null
+      byName: string
+      onDay: string
+    }
+    'dues.book': {
+      county: string
+      organisationId: string
+      day: number | null
+      clerks: string[]
+      bank: unknown
+    }
+    'dues.entry': {
+      county: string
+      id: string
+      place: number
+      organisationId: string
+      path: string
+      organisationName: string
+      kind: string
+      onDay: string
+      fen: number
+      central: number
+      memberId: string | null
+      otherId: string | null
+      otherPath: string | null
+      name: string
+      months: unknown
+      way: string | null
+      use: string | null
+      through: string
+      gatheringId: string | null
+      aboutId: string | null
+      reverses: string | null
+      note: string
+      accountId: string
+      byName: string
+      contentHash: Buffer
+    }
+    'dues.order': {
+      county: string
+      id: string
+      organisationId: string
+      path: string
+      organisationName: string
+      memberId: string
+      name: string
+      accountId: string
+      provider: string
+      fen: number
+      months: unknown
+      contentHash: Buffer
+    }
+    'dues.publication': {
+      county: string
+      organisationId: string
+      year: number
+      place: number
+      figures: unknown
+      byName: string
+      onDay: string
+    }
+    'admission.book': {
+      county: string
+      number: string
+      organisationId: string
+      memberId: string | null
+      issuedOn: string | null
+      spoiltOn: string | null
+    }
+    'admission.quota': {
+      county: string
+      organisationId: string
+      year: number
+      planned: number
+    }
+    'admission.way': {
+      county: string
+      id: string
+      memberId: string
+      organisationId: string
+      path: string
+      state: string
+      askOn: string | null
+      admittedOn: string | null
+      closedOn: string | null
+    }
+    'transfers.transfer': {
+      county: string
+      id: string
+      isOpen: boolean
+      memberId: string | null
+      fromPath: string | null
+      toPath: string | null
+      branchId: string | null
+      stuckOn: string | null
+      lookOn: string | null
+      letterHash: Buffer | null
+    }
+    'assessments.acceptance': {
+      county: string
+      sessionId: string
+      number: number
+      path: string
+      byName: string
+      acceptedAt: string
+    }
+    'assessments.appeal': {
+      county: string
+      id: string
+      sessionId: string
+      number: number
+      path: string
+      code: string
+      grounds: string
+      state: string
+      openedAt: string
+      dueOn: string | null
+      reason: string | null
+      byName: string | null
+    }
+    'assessments.appraisal': {
+      county: string
+      assessmentId: string
+      state: string
+      focus: string
+      meetsOn: string
+      contentHash: Buffer
+      ballots: number
+      version: number
+    }
+    'assessments.assessment': {
+      county: string
+      id: string
+      organisationId: string
+      organisationName: string
+      path: string
+      year: number
+      title: string
+      state: string
+      scheme: unknown
+      version: number
+      commentsUntil: string | null
+      consulted: number | null
+    }
+    'assessments.comment': {
+      county: string
+      id: string
+      sessionId: string
+      path: string
+      consulted: number
+      text: string | null
+      byName: string
+      at: string
+      answer: string | null
+      answeredBy: string | null
+    }
+    'assessments.conflict': {
+      county: string
+      assessmentId: string
+      accountId: string
+      unitId: string
+      path: string
+      ground: string
+      byName: string
+      declaredAt: string
+    }
+    'assessments.draw': {
+      county: string
+      id: string
+      assessmentId: string
+      turn: number
+      asked: unknown
+      panels: unknown
+      reason: string
+      byName: string
+      at: string
+      isPublished: boolean
+    }
+    'assessments.edition': {
+      county: string
+      assessmentId: string
+      number: number
+      path: string
+      title: string
+      scheme: unknown
+      changes: unknown
+      accountId: string | null
+      byName: string
+      at: string
+      simulation: unknown
+      publishedAt: string | null
+    }
+    'assessments.expert': {
+      county: string
+      assessmentId: string
+      accountId: string
+      path: string
+      memberId: string
+      postId: string
+      name: string
+      about: string
+      fields: string[]
+      state: string
+      away: unknown
+      invitedAt: string
+      version: number
+    }
+    'assessments.finding': {
+      county: string
+      id: string
+      sessionId: string
+      path: string
+      place: number
+      code: string
+      value: number
+      reason: string
+      byAppeal: boolean
+      accountId: string
+      byName: string
+      foundAt: string
+    }
+    'assessments.mending': {
+      county: string
+      id: string
+      sessionId: string
+      path: string
+      code: string
+      state: string
+      done: string | null
+    }
+    'assessments.note': {
+      county: string
+      sessionId: string
+      id: string
+      accountId: string
+      path: string
+      code: string | null
+      text: string
+      at: string
+    }
+    'assessments.opening': {
+      county: string
+      sessionId: string
+      id: string
+      path: string
+      accountId: string
+      name: string
+      what: unknown
+      at: string
+    }
+    'assessments.pad': {
+      county: string
+      sessionId: string
+      accountId: string
+      path: string
+      marks: unknown
+      reasons: unknown
+    }
+    'assessments.plan': {
+      county: string
+      assessmentId: string
+      frame: unknown
+      former: unknown
+      placed: unknown
+    }
+    'assessments.result': {
+      county: string
+      sessionId: string
+      number: number
+      path: string
+      feedback: unknown
+      restsOn: unknown
+      accountId: string
+      byName: string
+      toldAt: string
+    }
+    'assessments.score': {
+      county: string
+      id: string
+      sessionId: string
+      accountId: string
+      path: string
+      turn: number
+      marks: unknown
+      reasons: unknown
+      givenAt: string
+    }
+    'assessments.seat': {
+      county: string
+      sessionId: string
+      accountId: string
+      path: string
+      name: string
+      chairs: boolean
+      recusedAt: string | null
+      missed: boolean
+    }
+    'assessments.secretary': {
+      county: string
+      assessmentId: string
+      memberId: string
+      path: string
+      name: string
+      unitName: string
+      areaCode: string
+      facts: unknown
+      words: string
+      remark: string
+      comment: string
+      votes: unknown
+      band: string | null
+      version: number
+    }
+    'assessments.session': {
+      county: string
+      id: string
+      assessmentId: string
+      unitId: string
+      unitName: string
+      areaCode: string
+      path: string
+      state: string
+      panel: number | null
+      room: number | null
+      startsAt: string | null
+      minutes: number | null
+      measured: unknown
+      version: number
+      readingMinutes: number
+      away: unknown
+      announcedAt: string | null
+      isConfirmed: boolean
+      item: string | null
+      leaderId: string | null
+      heldSeconds: number
+      runningSince: string | null
+      sample: unknown
+    }
+    'assessments.step': {
+      county: string
+      sessionId: string
+      id: string
+      path: string
+      turn: number
+      kind: string
+      at: string
+      byName: string
+      aboutName: string | null
+      reason: string | null
+    }
+    'assessments.vacancy': {
+      county: string
+      sessionId: string
+      leftId: string
+      path: string
+      field: string | null
+      seed: string
+      among: unknown
+      drawnId: string | null
+      at: string
+      version: number
+    }
+    'assessments.voter': {
+      county: string
+      assessmentId: string
+      memberId: string
+      path: string
+      name: string
+      boxId: string | null
+    }
+    'sync.act': {
+      accountId: string
+      id: string
+      operation: string
+      contentHash: Buffer
+      seq: number
+      deviceAt: string
+      offsetMs: number | null
+      receivedAt: string
+      outcome: string
+      said: unknown
+      problem: unknown
+    }
+    'sync.change': {
+      county: string
+      gatheringId: string
+      revision: number
+    }
+    'sync.conflict': {
+      county: string
+      id: string
+      organisationId: string
+      path: string
+      gatheringId: string
+      actId: string
+      accountId: string
+      byName: string
+      operation: string
+      field: string
+      mine: unknown
+      theirs: unknown
+      deviceAt: string
+      receivedAt: string
+      settledAt: string | null
+      settledBy: string | null
+      kept: string | null
+    }
+    'sync.package': {
+      accountId: string
+      id: string
+      contentHash: Buffer
+      sessionId: string
+      carriedBy: string
+      madeAt: string
+      receivedAt: string
+      actIds: string[]
+    }
+    'sync.revision': {
+      one: boolean
+      number: number
+    }
+    'overview.drift': {
+      county: string
+      id: string
+      at: string
+      organisationId: string
+      period: string
+      what: string
+      kept: unknown
+      rightIs: unknown
+    }
+    'overview.happening': {
+      number: number
+      id: string
+      at: string
+      type: string
+      organisationId: string
+      organisationName: string
+      trail: string
+      gatheringId: string | null
+      textZh: string
+      textEn: string
+    }
+    'overview.happening_at': {
+      organisationId: string
+      number: number
+    }
+    'overview.own': {
+      county: string
+      organisationId: string
+      period: string
+      numbers: unknown
+    }
+    'overview.place': {
+      county: string
+      organisationId: string
+      addsTo: string[]
+      addsToCounties: string[]
+      since: string
+      until: string | null
+    }
+    'overview.rollup': {
+      county: string
+      organisationId: string
+      period: string
+      measure: string
+      value: number
+    }
+    'ratings.rating': {
+      county: string
+      id: string
+      lastDay: string
+      secretHash: Buffer | null
+      level: string | null
+      reasons: string[]
+      orderId: string | null
+      excluded: boolean
+    }
+    'identity.demo_person': {
+      phone: string
+      name: string
+      post: string
+      story: string
+      face: string
+      place: number
+      tale: string
+    }
+    'identity.post_batch': {
+      id: string
+      nodeId: string
+      title: string
+      state: string
+      proposerId: string
+      proposerName: string
+      createdAt: string
+      deciderId: string | null
+      deciderName: string
+      decidedAt: string | null
+      reason: string
+    }
+    'identity.post_proposal': {
+      id: string
+      batchId: string
+      position: number
+      nodeId: string
+      role: string
+      name: string
+      phoneSealed: Buffer
+      phoneHash: Buffer
+      memberId: string | null
+      isVerified: boolean
+      state: string
+      problem: unknown
+      accountId: string | null
+      createdAccount: boolean
+      smsDue: boolean
+    }
+    'sms.link': {
+      keyHash: Buffer
+      linkSealed: Buffer
+      expiresOn: string
+    }
+    'sms.message': {
+      id: string
+      at: string
+      phoneSealed: Buffer | null
+      phoneHash: Buffer | null
+      template: string
+      provider: string
+      outcome: string
+      reason: string
+      providerCode: string
+      providerId: string
+      tries: number
+      delivery: string | null
+    }
+    'sms.setting': {
+      id: boolean
+      sealed: Buffer
+      changedAt: string
+    }
+    'activation.code': {
+      personId: string
+      codeHash: Buffer
+      expiresAt: string
+      wrongTries: number
+      approved: boolean
+      county: string
+      issuedBy: string
+      issuedByName: string
+    }
+    'activation.reset': {
+      accountId: string
+      at: string
+    }
+    'imports.chunk': {
+      importId: string
+      seq: number
+      sheet: number
+      rowCount: number
+      phase: string
+      edited: boolean
+      counts: unknown
+      rowsSealed: Buffer
+      keysSealed: Buffer | null
+      resultsSealed: Buffer | null
+    }
+    'imports.import': {
+      id: string
+      kind: string
+      variant: string | null
+      nodeId: string
+      accountId: string
+      postId: string
+      fileName: string
+      fileHash: Buffer
+      state: string
+      version: number
+      layoutSealed: Buffer | null
+      counts: unknown
+      rowsDone: number
+      rowsTotal: number
+      stopReason: unknown
+      nextStep: unknown
+      dismissed: boolean
+      uploadedAt: string
+      committedAt: string | null
+      updatedAt: string
+    }
+    'imports.source': {
+      importId: string
+      seq: number
+      sealed: Buffer
+    }
+    'setup.installation': {
+      singleton: boolean
+      displayName: string | null
+      logo: Buffer | null
+      linkHash: Buffer | null
+      linkUntil: string | null
+      inProgress: boolean
+    }
+    'cadres.fact': {
+      county: string
+      id: string
+      nodeId: string
+      path: string
+      cadreId: string
+      kind: string
+      fromDay: string
+      untilDay: string | null
+      answers: unknown
+      answersSealed: Buffer | null
+      unitId: string | null
+      positionId: string | null
+      kinId: string | null
+      decided: boolean
+      byName: string
+      version: number
+      writtenOn: string
+    }
+    'cadres.file': {
+      county: string
+      id: string
+      nodeId: string
+      path: string
+      name: string
+      spelt: string
+      sex: string
+      memberId: string | null
+      version: number
+    }
+    'cadres.look': {
+      county: string
+      id: string
+      nodeId: string
+      path: string
+      cadreId: string | null
+      accountId: string
+      byName: string
+      purpose: string
+      parts: string[]
+      paper: string | null
+      mark: string
+      at: string
+    }
+    'cadres.opening': {
+      county: string
+      id: string
+      nodeId: string
+      path: string
+      cadreId: string
+      accountId: string
+      byName: string
+      kind: string
+      reason: string
+      at: string
+      until: string
+      notedBy: string | null
+    }
+    'cadres.paper': {
+      county: string
+      id: string
+      nodeId: string
+      path: string
+      cadreId: string
+      class: string
+      title: string
+      formedOn: string
+      pages: number
+      isCopy: boolean
+      source: string
+      factId: string | null
+      states: unknown
+      struck: boolean
+      version: number
+    }
+    'cadres.portrait': {
+      county: string
+      cadreId: string
+      path: string
+      jpeg: Buffer
+    }
+    'cadres.position': {
+      county: string
+      id: string
+      nodeId: string
+      path: string
+      unitId: string
+      name: string
+      level: string
+      places: number
+      reportsTo: string | null
+      leads: boolean
+      guarded: boolean
+      abolishedOn: string | null
+      version: number
+    }
+    'cadres.ruling': {
+      county: string
+      id: string
+      nodeId: string
+      path: string
+      cadreId: string
+      age: string
+      day: string
+      reason: string
+      considered: string
+      byName: string
+      at: string
+    }
+    'cadres.scan': {
+      county: string
+      paperId: string
+      page: number
+      path: string
+      fileId: string
+    }
+    'cadres.unit': {
+      county: string
+      id: string
+      nodeId: string
+      path: string
+      name: string
+      kind: string
+      level: string
+      establishment: number
+      areaCode: string | null
+      version: number
+    }
+    'cadres.wording': {
+      county: string
+      id: string
+      path: string
+      factId: string
+      cadreId: string
+      was: unknown
+      answersSealed: Buffer | null
+      byName: string
+      at: string
+    }
+    'judging.application': {
+      county: string
+      id: string
+      path: string
+      state: string
+      dueOn: string | null
+      arrivedAt: string
+      saidSealed: Buffer
+      textSealed: Buffer | null
+    }
+    'judging.reviewer': {
+      county: string
+      path: string
+      accountId: string
+      declaredSealed: Buffer
+    }
+    'judging.seat': {
+      county: string
+      id: string
+      path: string
+      applicationId: string
+      accountId: string
+      verdict: string | null
+      opinionSealed: Buffer | null
+    }
+  }
+}
