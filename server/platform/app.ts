@@ -9,9 +9,10 @@ import type { Operation } from '#contract/operation'
 import { Video, type VideoSettings } from '#video'
 import { AuditWatch } from './audit/status.ts'
 import { transact } from './db/transact.ts'
-import { openPool, type Pool, sql } from './db/database.ts'
+import { openPool, type Pool, sql, withHooks } from './db/database.ts'
 import { Files } from './files/files.ts'
 import { type FindNodes, CachedHierarchy } from './db/hierarchy.ts'
+import { createHookRegistry } from './hooks/registry.ts'
 import { buildHttp } from './http/http.ts'
 import { Identity } from './auth/identity.ts'
 import { openIntercom } from './db/pubsub.ts'
@@ -118,11 +119,11 @@ export const migrationFolders = (modules: readonly Module[]): MigrationFolder[] 
 /** Builds everything on a migrated database; nothing listens and nothing runs in the background yet. */
 export async function createApp(options: AppOptions): Promise<App> {
   const { modules } = options
-  for (const module of modules) module.provides?.()
+  const hooks = createHookRegistry(modules)
   const log = openLog(options.logLevel ?? 'info', options.logTo)
-  const pool = openPool(options.url, 'app', options.poolSize ?? 16)
-  const strangersPool = openPool(options.url, 'app', options.strangersPoolSize ?? 6)
-  const jobsPool = openPool(options.url, 'jobs', 10, 300_000)
+  const pool = withHooks(openPool(options.url, 'app', options.poolSize ?? 16), hooks)
+  const strangersPool = withHooks(openPool(options.url, 'app', options.strangersPoolSize ?? 6), hooks)
+  const jobsPool = withHooks(openPool(options.url, 'jobs', 10, 300_000), hooks)
   const hierarchy = new CachedHierarchy(options.findNodes)
   const identity = new Identity(options.secrets, hierarchy)
   const sessions = new Sessions(pool, identity)
@@ -150,6 +151,7 @@ export async function createApp(options: AppOptions): Promise<App> {
     video,
     metrics,
     hierarchy,
+    hooks,
     outgoing,
     smsUrl,
     digests: options.digests ?? new Channels(secrets, sms, options.publicUrl ?? placeholderAddress),

@@ -13,7 +13,7 @@ export { type Account, type Caller, onBehalfOf, type Node, type Post, Scope } fr
 export { Context, type EventInput, onCommit } from './db/context.ts'
 export { assertNoTransaction, transact, transactWithRetry } from './db/transact.ts'
 export { afterCursor, keyOfMoment, pageBy, pageOf } from './db/pagination.ts'
-export { openPool, type Pool, type RawBuilder, sql } from './db/database.ts'
+export { openPool, type Pool, type RawBuilder, sql, withHooks } from './db/database.ts'
 export {
   domainError,
   DomainError,
@@ -48,6 +48,9 @@ export {
   type Refusal,
   type RunInTransaction,
 } from './operations/handle.ts'
+export { defineHook, defineSingleHook, type HookImplementation } from './hooks/hook.ts'
+export { legacyHookMap, legacyHookSetter } from './hooks/legacy.ts'
+export { createHookRegistry } from './hooks/registry.ts'
 export { hashOf, idOf } from './runtime/hash.ts'
 export { type App, type AppOptions, type GatewayParts, migrationFolders, createApp } from './app.ts'
 export { handleReading, isWithinDay } from './operations/readQuota.ts'

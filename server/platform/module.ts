@@ -6,6 +6,8 @@ import type { Config } from './runtime/config.ts'
 import type { Context } from './db/context.ts'
 import type { RouteHandler } from './operations/handle.ts'
 import type { Hierarchy } from './db/hierarchy.ts'
+import type { HookImplementation } from './hooks/hook.ts'
+import type { HookRegistry } from './hooks/registry.ts'
 import type { Identity } from './auth/identity.ts'
 import type { Job } from './events/jobs.ts'
 import type { Logger } from 'pino'
@@ -34,6 +36,8 @@ export interface Services {
   video: VideoEngine
   metrics: Metrics
   hierarchy: Hierarchy
+  /** The app's hook implementations; the same as `ctx.hooks`. */
+  hooks: HookRegistry
   /** The transactional outbox for text messages. */
   outgoing: SmsOutbox
   /** The operator's own gateway (`SMS_URL`); used while no provider is set on the console. */
@@ -70,7 +74,9 @@ export interface Module {
   name: string
   tables: readonly TableDefinition[]
   handlers?(services: Services): RouteHandler[]
-  /** Registers implementations with earlier modules, which may not import this one. Called when the app is created. */
+  /** Implementations of its own hooks and those of earlier modules, which may not import this one. */
+  hooks?: readonly HookImplementation[]
+  /** @deprecated Use `hooks`. Called when the app is created. */
   provides?(): void
   /** Loads in-memory state at start-up, in every process. @returns a stop function */
   whileOpen?(services: Services): Promise<() => void>

@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto'
 import type pg from 'pg'
 import { type Account, type Caller, type Node, ownRecord, type Post, Scope, rowSecuritySettings } from './caller.ts'
 import { type RawBuilder, run, sendTogether, sql } from './database.ts'
+import { type HookRegistry, processWideHooks } from '../hooks/registry.ts'
 import { DomainError } from '../runtime/errors.ts'
 
 /** A domain event, named in the past tense: `module.thing.done`. */
@@ -43,11 +44,14 @@ interface Manner {
   isPart?: boolean
   plansAnew?: boolean
   pause?: Pause | undefined
+  hooks?: HookRegistry | undefined
 }
 
 export class Context {
   readonly caller: Caller
   readonly now: Date
+  /** The hook implementations of the app that this transaction belongs to. */
+  readonly hooks: HookRegistry
   readonly #client: pg.ClientBase
   readonly #events: (EventInput & Actor)[] = []
   readonly #audits: (AuditInput & Actor)[] = []
@@ -60,10 +64,11 @@ export class Context {
   #ended = false
   #closing: Promise<void> | undefined
 
-  constructor(client: pg.ClientBase, caller: Caller, now: Date, { isPart = false, plansAnew = false, pause }: Manner = {}) {
+  constructor(client: pg.ClientBase, caller: Caller, now: Date, { isPart = false, plansAnew = false, pause, hooks }: Manner = {}) {
     this.#client = client
     this.caller = caller
     this.now = now
+    this.hooks = hooks ?? processWideHooks
     this.#isPart = isPart
     this.#plansAnew = plansAnew
     this.#pause = pause
@@ -181,7 +186,7 @@ export class Context {
    * @throws whatever `work` throws; anything but a DomainError aborts the whole transaction
    */
   async as<T>(caller: Caller, work: (part: Context) => Promise<T>, now = this.now): Promise<T> {
-    const part = new Context(this.#client, caller, now, { isPart: true, pause: this.#pause })
+    const part = new Context(this.#client, caller, now, { isPart: true, pause: this.#pause, hooks: this.hooks })
     await this.#client.query(`savepoint part; ${rowSecuritySettings(caller, ownRecord(caller))}`)
     try {
       const result = await work(part)

@@ -3,6 +3,7 @@ import type { EventEmitter } from 'node:events'
 import type { Socket } from 'node:net'
 import { Kysely, DummyDriver, PostgresAdapter, PostgresIntrospector, PostgresQueryCompiler, type RawBuilder } from 'kysely'
 import pg from 'pg'
+import type { HookRegistry } from '../hooks/registry.ts'
 import { loginUrl, type Wall } from './roles.ts'
 
 export { sql, type RawBuilder } from 'kysely'
@@ -35,7 +36,12 @@ export interface Pool {
   end(): Promise<void>
   /** Connections in the pool and callers waiting, for the metrics. */
   load(): { total: number; idle: number; waiting: number }
+  /** Becomes `ctx.hooks` in every transaction on this pool. */
+  readonly hooks?: HookRegistry
 }
+
+/** The same connections, with a hook registry. Use it for a pool that is opened outside `createApp` and runs module code. */
+export const withHooks = (pool: Pool, hooks: HookRegistry): Pool => ({ ...pool, hooks })
 
 /** Renames result columns to camel case (`area_code` to `areaCode`, the reverse of rows.ts) before the driver reads the rows. */
 function nameColumns(client: pg.PoolClient): void {

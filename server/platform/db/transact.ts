@@ -44,7 +44,7 @@ interface TransactOptions {
 export async function transact<T>(pool: Pool, work: (ctx: Context) => Promise<T>, options: TransactOptions = {}): Promise<T> {
   const { caller = nobody, selves = ownRecord(caller), reads = false, planned, pause, now = new Date() } = options
   const client = await pool.connect()
-  const ctx = new Context(client, caller, now, { plansAnew: planned === 'each', pause })
+  const ctx = new Context(client, caller, now, { plansAnew: planned === 'each', pause, hooks: pool.hooks })
   let result: T | undefined
   let refusal: DomainError | undefined
   try {

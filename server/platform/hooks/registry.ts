@@ -1,0 +1,67 @@
+/** The hook implementations of one app. A pool carries the registry, and `transact` passes it to every `Context`. */
+import { type Hook, type HookId, type HookImplementation, type SingleHook, singleKey } from './hook.ts'
+import { legacyMapOf, runProvides } from './legacy.ts'
+
+/** Read-only access to hook implementations. */
+export class HookRegistry {
+  readonly #entriesOf: (hook: HookId) => ReadonlyMap<string, unknown>
+
+  constructor(entriesOf: (hook: HookId) => ReadonlyMap<string, unknown>) {
+    this.#entriesOf = entriesOf
+  }
+
+  /** The implementation, or undefined if no module of the app has one. */
+  find<T>(hook: SingleHook<T>): T | undefined
+  find<T, Key extends string>(hook: Hook<T, Key>, key: NoInfer<Key>): T | undefined
+  find(hook: HookId, key: string = singleKey): unknown {
+    return this.#entriesOf(hook).get(key)
+  }
+
+  /** All implementations, in module order and then in the order of `Module.hooks`. */
+  all<T, Key extends string>(hook: Hook<T, Key>): T[] {
+    return [...this.#entriesOf(hook).values()] as T[]
+  }
+}
+
+/** The part of a `Module` that the registry reads. */
+interface HookProvider {
+  name: string
+  hooks?: readonly HookImplementation[]
+  provides?(): void
+}
+
+function assertNoDuplicates(modules: readonly HookProvider[]): void {
+  const declared = modules.flatMap(({ name, hooks = [] }) => hooks.map((implementation) => ({ ...implementation, module: name })))
+  for (const [index, { hook, key, isDefault, module }] of declared.entries()) {
+    const earlier = declared.slice(0, index).find((other) => other.hook === hook && other.key === key && other.isDefault === isDefault)
+    if (earlier === undefined) continue
+    const forKey = key === singleKey ? '' : ` for the key "${key}"`
+    throw new Error(`the hook ${hook.name} is implemented twice${forKey}: by the modules ${earlier.module} and ${module}`)
+  }
+}
+
+/** Collects the hook implementations of the modules. @throws Error when a key of a hook is implemented twice */
+export function createHookRegistry(modules: readonly HookProvider[]): HookRegistry {
+  assertNoDuplicates(modules)
+  const byHook = new Map<HookId, Map<string, unknown>>()
+  const entriesOf = (hook: HookId): Map<string, unknown> => {
+    const entries = byHook.get(hook) ?? new Map<string, unknown>()
+    byHook.set(hook, entries)
+    return entries
+  }
+  for (const module of modules) {
+    for (const implementation of module.hooks ?? []) {
+      const { hook, key, value, isDefault = false } = implementation
+      if (!isDefault || !entriesOf(hook).has(key)) entriesOf(hook).set(key, value)
+      legacyMapOf(hook).mirror(implementation)
+    }
+    runProvides(module, entriesOf)
+  }
+  return new HookRegistry((hook) => legacyMapOf(hook).applyOverrides(entriesOf(hook)))
+}
+
+/**
+ * The hooks of every app in the process, for a context that was given no registry. Programs written against release 07f4d08c open their
+ * own pools and expect hooks to run. New code uses `withHooks`.
+ */
+export const processWideHooks: HookRegistry = new HookRegistry(legacyMapOf)
