@@ -3,6 +3,7 @@ import { findDrift } from '#modules/portal/overview'
 import {
   catchUp,
   type Context,
+  createHookRegistry,
   uploadAudit,
   openPool,
   type Pool,
@@ -11,8 +12,10 @@ import {
   sql,
   transact,
   verifyAudit,
+  withHooks,
   type Witness,
 } from '#platform'
+import { modules } from '../server/modules.ts'
 import type { Journal } from './journal.ts'
 
 export interface Finding {
@@ -27,7 +30,7 @@ export async function lookAfterwards(
   projections: readonly Projection[],
   witness: Witness,
 ): Promise<Finding[]> {
-  const pool = openPool(url, 'owner', 4, 600_000)
+  const pool = withHooks(openPool(url, 'owner', 4, 600_000), createHookRegistry(modules))
   try {
     await catchUp(pool, projections)
     const read = <T>(work: (ctx: Context) => Promise<T>) => transact(pool, work, { reads: true })

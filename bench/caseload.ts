@@ -5,9 +5,10 @@
 import { randomUUID } from 'node:crypto'
 import { agencies, agencyId } from '#modules/directory/agencies'
 import { type EntryRow, newKey, sealAnswers, sealPacked } from '#modules/core/cases'
-import { type Context, makeToken, openPool, readSecrets, type Services, sql, transact } from '#platform'
+import { type Context, createHookRegistry, makeToken, openPool, readSecrets, type Services, sql, transact, withHooks } from '#platform'
 import type { Answers } from '#procedures'
 import { checkCharacter, count, nationalDefault } from '#rules'
+import { modules } from '../server/modules.ts'
 import type { Place } from './place.ts'
 import { inBulk } from './province.ts'
 
@@ -17,7 +18,7 @@ const atOnce = 2000
 
 /** Builds what is missing. @returns seconds it took, 0 when it was there */
 export async function buildCases({ url, dataDir }: Pick<Place, 'url' | 'dataDir'>, cases: number): Promise<number> {
-  const pool = openPool(url, 'owner', 1, 3_600_000)
+  const pool = withHooks(openPool(url, 'owner', 1, 3_600_000), createHookRegistry(modules))
   const began = performance.now()
   try {
     return await transact(pool, async (ctx) => {

@@ -3,7 +3,7 @@
  * on with the same ids. In the end every acknowledged write must be there once and nothing by halves. Ends with 1 if not.
  */
 import { setTimeout as pause } from 'node:timers/promises'
-import { openPool, readSecrets, rebuild, sql, transact, Witness } from '#platform'
+import { createHookRegistry, openPool, readSecrets, rebuild, sql, transact, withHooks, Witness } from '#platform'
 import { modules } from '../server/modules.ts'
 import { startWitness } from '../server/witness.ts'
 import { type Finding, lookAfterwards } from './afterwards.ts'
@@ -70,7 +70,7 @@ async function look(): Promise<Finding[]> {
 async function prepare(): Promise<World> {
   await buildProvince(place.url, { branches: 40, members: 800, gatherings: 400 })
   const { rows } = await addCallers(place, { members: 800, rounds: openRounds })
-  const pool = openPool(place.url, 'jobs', 1, 600_000)
+  const pool = withHooks(openPool(place.url, 'jobs', 1, 600_000), createHookRegistry(modules))
   for (const projection of projections.filter(({ refills }) => refills === true)) await rebuild(pool, projection)
   await pool.end()
   return {

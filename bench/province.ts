@@ -2,7 +2,8 @@
 import { randomUUID } from 'node:crypto'
 import { areas, listLevel } from '#modules/directory/areas'
 import { addOrganisations, type NewOrganisation, pathUnder, recountAll } from '#modules/directory/organisations'
-import { type Context, openPool, sql, transact } from '#platform'
+import { type Context, createHookRegistry, openPool, sql, transact, withHooks } from '#platform'
+import { modules } from '../server/modules.ts'
 
 export interface Size {
   /** Branches under the committees of the townships, at most ten in a village. */
@@ -16,7 +17,7 @@ const branchNames = ['党支部', '第一党支部', '第二党支部', '第三�
 
 /** Builds what is missing, each step in one transaction. @returns seconds each step took, empty when all was there */
 export async function buildProvince(url: string, size: Size): Promise<{ step: string; seconds: number }[]> {
-  const pool = openPool(url, 'owner', 1, 3_600_000)
+  const pool = withHooks(openPool(url, 'owner', 1, 3_600_000), createHookRegistry(modules))
   const took: { step: string; seconds: number }[] = []
   const steps: [step: string, table: string, work: (ctx: Context) => Promise<unknown>][] = [
     ['areas', 'areas.area', (ctx) => areas.seed?.(ctx, {} as never) ?? Promise.resolve()],

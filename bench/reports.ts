@@ -5,7 +5,7 @@
  *   --rounds <n>     of the burst, 50 seconds each
  */
 import { parseArgs } from 'node:util'
-import { countAsRead, openPool, sql, transact } from '#platform'
+import { countAsRead, createHookRegistry, openPool, sql, transact, withHooks } from '#platform'
 import { modules } from '../server/modules.ts'
 import { addCallers } from './callers.ts'
 import { measureFlood, measureJoining } from './flood.ts'
@@ -38,7 +38,7 @@ if (parts.size > 0) {
 async function measure(place: Place): Promise<void> {
   await buildProvince(place.url, { branches: 15_000, members: 230_000, gatherings: 50_000 })
   const callers = await addCallers(place, { members: 30_000, rounds: Math.ceil(Number(asked.rounds) / 10) + 1 })
-  const pool = openPool(place.url, 'owner', 1, 3_600_000)
+  const pool = withHooks(openPool(place.url, 'owner', 1, 3_600_000), createHookRegistry(modules))
   if (await transact(pool, (ctx) => buildReports(ctx, place.dataDir, 5_000_000))) await vacuum(place.url)
   const samples = await transact(pool, async (ctx) => {
     // What an earlier run left: attempts that were counted, and messages for a gateway that is not there.

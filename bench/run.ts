@@ -9,7 +9,7 @@
  *   --prof <folder>  writes a processor profile of the server there
  */
 import { parseArgs } from 'node:util'
-import { openPool, sql, transact } from '#platform'
+import { createHookRegistry, openPool, sql, transact, withHooks } from '#platform'
 import { modules } from '../server/modules.ts'
 import { measureBurst } from './burst.ts'
 import { addCallers } from './callers.ts'
@@ -130,7 +130,7 @@ try {
 /** What the projections keep, filled from the records as a first start does; no event written until then need be read any more. */
 async function fillProjections(needed: boolean): Promise<{ name: string; rebuilt: number }[]> {
   if (!needed) return []
-  const pool = openPool(place.url, 'owner', 1, 3_600_000)
+  const pool = withHooks(openPool(place.url, 'owner', 1, 3_600_000), createHookRegistry(modules))
   const done: { name: string; rebuilt: number }[] = []
   for (const projection of projections) {
     const { name, refills } = projection

@@ -1,5 +1,5 @@
 /** The demo: each module puts its part, in their order, all in one transaction, so that half a demo is never found. */
-import { type Context, countAsRead, type App, type Module, openPool, sql, transact } from '#platform'
+import { type Context, countAsRead, type App, type Module, openPool, sql, transact, withHooks } from '#platform'
 
 /**
  * For this transaction only: a small sample is enough for the planner (autovacuum takes a large one later), and references between rows
@@ -23,7 +23,7 @@ export async function seedDemo(
   says: (module: string, seconds: number) => void,
 ): Promise<boolean> {
   // As the owner: the planner must know the new rows before the next part reads them, and only the owner may tell it.
-  const pool = openPool(url, 'owner', 1, 300_000)
+  const pool = withHooks(openPool(url, 'owner', 1, 300_000), app.services.hooks)
   try {
     return await transact(
       pool,

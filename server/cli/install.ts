@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import {
   type Config,
+  createHookRegistry,
   createKeyFile,
   dataDirOf,
   defaultKeyFile,
@@ -14,6 +15,7 @@ import {
   readSecrets,
   sql,
   transact,
+  withHooks,
 } from '#platform'
 import { assertKeysMatch } from '../checkKeys.ts'
 import { isDemo } from '../demo.ts'
@@ -55,11 +57,12 @@ async function ensureKeyFile(url: string, pool: Pool, { keyFile, dataDir }: Inst
 export async function withInstallation(work: (installation: Installation) => Promise<void>): Promise<void> {
   const keyFile = resolve(process.env['KEY_FILE'] || defaultKeyFile(dataDirOf(process.env)))
   const config = { ...readConfig({ ...process.env, KEY_FILE: keyFile, DEMO: '0' }), keyFile }
+  const { modules } = await loadZone(config.zone)
   const database = await useDatabase(config)
-  const pool = openPool(database.url, 'owner', 1)
+  const pool = withHooks(openPool(database.url, 'owner', 1), createHookRegistry(modules))
   try {
     await assertZone(database.url, config.zone)
-    await migrate(database.url, migrationFolders((await loadZone(config.zone)).modules))
+    await migrate(database.url, migrationFolders(modules))
     await isDemo(database.url, config)
     const hasNewKeys = await ensureKeyFile(database.url, pool, config)
     mkdirSync(config.dataDir, { recursive: true })

@@ -1,13 +1,13 @@
 /** `npm run rebuild -- <projection>`: empties a projection and fills it again; without a name, lists them with how far they are. */
-import { lag, openPool, readConfig, rebuild } from '#platform'
+import { createHookRegistry, lag, openPool, readConfig, rebuild, withHooks } from '#platform'
 import { loadZone } from '../zoneModules.ts'
 import { useDatabase } from '../postgres.ts'
 import { assertZone } from '../zone.ts'
 
 const config = readConfig(process.env)
 const place = await useDatabase(config)
-const pool = openPool(place.url, 'jobs', 2, 3_600_000)
 const { modules } = await loadZone(config.zone)
+const pool = withHooks(openPool(place.url, 'jobs', 2, 3_600_000), createHookRegistry(modules))
 const projections = modules.flatMap((module) => module.projections ?? [])
 const name = process.argv[2]
 const projection = projections.find((p) => p.name === name)
