@@ -1,9 +1,9 @@
 /** Assessments 年终考核: a scheme, panels, sessions by video, results. */
-import { stepHooks } from '#modules/core/cases'
+import { caseStepsHook } from '#modules/core/cases'
 import { followingMoves } from '#modules/directory/organisations'
-import { provideCalendarEntries } from '#modules/portal/papers'
+import { calendarEntriesHook } from '#modules/portal/papers'
 import type { Module } from '#platform'
-import { roomKinds } from '#modules/core/rooms'
+import { roomKindsHook } from '#modules/core/rooms'
 import { ofAppeals } from './results/appeal.ts'
 import { appraisalRoutes } from './appraisal/routes.ts'
 import { appraisalTasks } from './appraisal/tasks.ts'
@@ -36,12 +36,12 @@ export const assessments: Module = {
   ],
   tasks: async (ctx) =>
     (await Promise.all([schemeTasks(ctx), panelTasks(ctx), sessionTasks(ctx), resultTasks(ctx), appraisalTasks(ctx)])).flat(),
-  provides() {
-    provideCalendarEntries(calendarEntries)
-    roomKinds.set('session', ofSessions)
-    stepHooks.set('assessment-appeal', ofAppeals)
-    stepHooks.set('assessment-mending', ofMending)
-  },
+  hooks: [
+    calendarEntriesHook.implement(calendarEntries),
+    roomKindsHook.implement('session', ofSessions),
+    caseStepsHook.implement('assessment-appeal', ofAppeals),
+    caseStepsHook.implement('assessment-mending', ofMending),
+  ],
   jobs: () => [remindJob],
   projections: [followingMoves('assessments', withPath)],
   seed,

@@ -1,5 +1,5 @@
 /** What finds the choices of a question that is `among: { found }`. */
-import type { Context, Node, LocalizedText, Services } from '#platform'
+import { type Context, defineHook, type Node, type LocalizedText, type Services } from '#platform'
 import type { Answers, Found } from '#procedures'
 import type { Offered } from '#modules/directory/registers'
 
@@ -16,5 +16,5 @@ export interface Search {
 /** Anybody may ask for choices, with a post or without: a finder gives nothing that the caller may not read. */
 export type Finder = (ctx: Context, search: Search, keys: Pick<Services, 'secrets'>) => Promise<(Offered & { reason?: LocalizedText })[]>
 
-/** Filled in `Module.provides`. */
-export const finders = new Map<Found, Finder>()
+/** Choice providers, keyed by the name in a question's `among.found`. */
+export const choicesHook = defineHook<Finder, Found>('cases.choices')

@@ -1,5 +1,5 @@
 /** Cases 办件: whatever somebody asks for, from the form to the answer, by procedures that are data (procedures/). */
-import { followingMoves, provideOpenWork } from '#modules/directory/organisations'
+import { followingMoves, openWorkHook } from '#modules/directory/organisations'
 import type { Module } from '#platform'
 import type { Found } from '#procedures'
 import { reckon, watchCalendar } from './workflow/recomputeDeadlines.ts'
@@ -7,8 +7,8 @@ import { follow, tellFollowers } from './relatedCases.ts'
 import { ofClasses } from './classes.ts'
 import { keepMinutes, keepTime, openAt } from './workflow/timeouts.ts'
 import { ownFinders } from './community.ts'
-import { stepHooks } from './workflow/stepHooks.ts'
-import { finders } from './choiceProviders.ts'
+import { caseStepsHook } from './workflow/stepHooks.ts'
+import { choicesHook } from './choiceProviders.ts'
 import { followClosings } from './workflow/reassign.ts'
 import { measures } from './measures.ts'
 import { packClosed } from './storage/pack.ts'
@@ -29,8 +29,8 @@ export { sealPacked } from './storage/packed.ts'
 export { countedAt, countHandled, figuresOf, isCountedFor, isDepartment, itsKind, monthOf, isNamedBy } from './measures.ts'
 export { shownTo } from './publicCases.ts'
 export { asApplicant, asMember, namesAnybody } from './workflow/parties.ts'
-export { type StepHooks, stepHooks } from './workflow/stepHooks.ts'
-export { type Finder, finders } from './choiceProviders.ts'
+export { type StepHooks, caseStepsHook } from './workflow/stepHooks.ts'
+export { type Finder, choicesHook } from './choiceProviders.ts'
 export { leadsPlace } from './community.ts'
 export { listHeld, refuseTooMany } from './accountLimits.ts'
 export { guide } from './guide.ts'
@@ -53,13 +53,13 @@ export const cases: Module = {
   handlers: routes,
   projections: [followClosings, tellOffices, tellFollowers, followingMoves('cases', ['cases.turn', ['cases.case', 'shown_below']])],
   tasks: async (ctx, keys) => [...(await tasksOf(ctx, keys)), ...(await staffingTasks(ctx))],
-  provides() {
-    provideOpenWork(openAt)
-    for (const [name, finder] of Object.entries(ownFinders)) finders.set(name as Found, finder)
-    stepHooks.set('training-class', ofClasses)
-    stepHooks.set('info-request', ofRequests)
-    stepHooks.set('info-objection', ofObjections)
-  },
+  hooks: [
+    openWorkHook.implement('cases', openAt),
+    ...Object.entries(ownFinders).map(([name, finder]) => choicesHook.implement(name as Found, finder)),
+    caseStepsHook.implement('training-class', ofClasses),
+    caseStepsHook.implement('info-request', ofRequests),
+    caseStepsHook.implement('info-objection', ofObjections),
+  ],
   measures,
   seed,
   jobs: (services) => [

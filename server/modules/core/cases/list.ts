@@ -130,7 +130,7 @@ export async function apartFrom(
     select case_id from cases.turn where county = any(${guarded.map(({ county }) => county)}::text[])
       and case_id = any(${guarded.map(({ id }) => id)}::uuid[]) and ${ctx.account.id} = any(hands)`)
   for (const row of guarded) {
-    const mayBe = consequencesOf(row.procedure)?.isApart !== undefined || hands.some(({ caseId }) => caseId === row.id)
+    const mayBe = consequencesOf(ctx, row.procedure)?.isApart !== undefined || hands.some(({ caseId }) => caseId === row.id)
     if (mayBe && (await isKeptFrom(ctx, await readShown(ctx, services, row)))) apart.add(row.id)
   }
   return apart

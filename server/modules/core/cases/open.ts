@@ -88,7 +88,7 @@ export async function open(ctx: Context, services: Services, { opening, ...about
   await refuseUnlisted(ctx, services, form, opening.answers, {}, organisation?.id)
   await refuseSecond(ctx, services, { ...about, defined, openedOn: today }, opening.answers)
   if (defined.once === 'at a time') await refuseBeside(ctx, defined, organisation, opening.answers)
-  const brought = await consequencesOf(defined.code)?.opens?.(
+  const brought = await consequencesOf(ctx, defined.code)?.opens?.(
     ctx,
     services,
     { defined, organisation, areaCode: opening.areaCode, atOffice: at !== null, on: today },

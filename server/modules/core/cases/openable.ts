@@ -33,7 +33,7 @@ export async function listOpenable(ctx: Context, node: Node): Promise<string[]> 
   for (const defined of proceduresOf(ctx.post.role)) {
     if (defined.sealed === true || (defined.local === true && !leads)) continue
     if ((await openingSide(ctx, node, defined, isOfOrganisation(defined) ? undefined : area)) === undefined) continue
-    if ((await consequencesOf(defined.code)?.isOffered?.(ctx, node)) !== false) codes.push(defined.code)
+    if ((await consequencesOf(ctx, defined.code)?.isOffered?.(ctx, node)) !== false) codes.push(defined.code)
   }
   return codes
 }

@@ -24,7 +24,7 @@ import { findProcedure, procedures } from '#procedures/definitions'
 import { findOffered, listOffered } from '#modules/directory/registers'
 import { addDays, formatDay } from '#rules'
 import { isOfPlace } from './community.ts'
-import { finders } from './choiceProviders.ts'
+import { choicesHook } from './choiceProviders.ts'
 import { definitionOf, latest, readCaseDetail } from './caseDetail.ts'
 import { decode, listedIn } from './list.ts'
 
@@ -263,7 +263,7 @@ export async function listChoices(
     if ('answered' in among)
       return { items: answeredTo(among.answered, whole?.life.answers ?? {}).filter(({ name }) => name.includes(q ?? '')) }
     const from = await askedFrom(ctx, whole?.organisationId ?? null)
-    return { items: (await finders.get(among.found)?.(ctx, { from, answers: whole?.life.answers, q }, services)) ?? [] }
+    return { items: (await ctx.hooks.find(choicesHook, among.found)?.(ctx, { from, answers: whole?.life.answers, q }, services)) ?? [] }
   }
   if ('places' in among) return { items: await listNear(ctx, q) }
   const { items } = await listShown(ctx, services, { procedure: among.shown, county, limit: 100 })
@@ -289,7 +289,9 @@ async function findChoice(
   if ('register' in among) return findOffered(ctx, among.register, id, namingIn(ctx, among))
   if ('places' in among) return findNear(ctx, id)
   if ('found' in among)
-    return (await finders.get(among.found)?.(ctx, { from: await askedFrom(ctx, organisationId), answers: before, id }, services))?.[0]
+    return (
+      await ctx.hooks.find(choicesHook, among.found)?.(ctx, { from: await askedFrom(ctx, organisationId), answers: before, id }, services)
+    )?.[0]
   const shown = await getShown(ctx, services, id).catch(() => undefined)
   return shown?.procedure === among.shown ? shown : undefined
 }

@@ -73,7 +73,7 @@ export function routes(services: Services): RouteHandler[] {
 
   /** What is sent again does nothing, but is answered with the case as it is now. @throws DomainError NOT_FOUND */
   async function shownAgain(ctx: Context, whole: CaseDetail): Promise<void> {
-    const follows = consequencesOf(whole.procedure)
+    const follows = consequencesOf(ctx, whole.procedure)
     if (await follows?.isApart?.(ctx, whole)) throw new DomainError('NOT_FOUND')
     await follows?.seen?.(ctx, services, whole)
   }
@@ -103,7 +103,7 @@ export function routes(services: Services): RouteHandler[] {
 
   async function ofOffice(ctx: Context, operation: Operation, whole: CaseDetail) {
     ctx.audit({ operation: operation.id, county: whole.county, subjectId: whole.applicantId ?? filedAbout(whole) ?? null, rows: 1 })
-    await consequencesOf(whole.procedure)?.seen?.(ctx, services, whole)
+    await consequencesOf(ctx, whole.procedure)?.seen?.(ctx, services, whole)
   }
 
   return [

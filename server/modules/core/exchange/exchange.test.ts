@@ -7,13 +7,14 @@ import { z } from 'zod'
 import * as op from '#contract/core/exchange'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
-import { domainError, runJobBatch, insert, newKey, newKeys, Secrets, sql } from '#platform'
+import { domainError, runJobBatch, insert, type Module, newKey, newKeys, Secrets, sql } from '#platform'
 import { approved, carry, download, enterAll, officersOf, pair } from '../../../test/exchange.ts'
+import { loadZone } from '../../../zoneModules.ts'
 import { describeFile } from './describe.ts'
 import { cardOf, digestOf, fingerprintOf, type Letter, open, seal, writeCard } from './envelope.ts'
 import { watchFolders } from './folders.ts'
 import { release, withdrawNotice } from './notice.ts'
-import { send, type Stream, streams } from './streams.ts'
+import { send, type Stream, streamsHook } from './streams.ts'
 
 let outer: TestApp
 let inner: TestApp
@@ -50,15 +51,14 @@ const [mark, letter] = [
 ]
 
 beforeAll(async () => {
-  streams.set(words.name, words)
-  outer = await createTestApp()
-  inner = await createTestApp([], { zone: 'intranet', spoilt: true })
+  const wordsModule: Module = { name: 'words', tables: [], hooks: [streamsHook.implement(words.name, words)] }
+  outer = await createTestApp(undefined, { modules: [...(await loadZone('extranet')).modules, wordsModule] })
+  inner = await createTestApp([], { zone: 'intranet', spoilt: true, modules: [...(await loadZone('intranet')).modules, wordsModule] })
   await pair(outer, inner)
   here = await officersOf(outer)
   there = await officersOf(inner)
 })
 afterAll(async () => {
-  streams.delete(words.name)
   await inner.close()
   await outer.close()
 })

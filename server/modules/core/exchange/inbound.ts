@@ -16,7 +16,7 @@ import { type Letter, open } from './envelope.ts'
 import { isAmong, listSent } from './outbound.ts'
 import { keepLink, listHeld, lockLink, note, peerOf } from './pairing.ts'
 import { arrive, type Finding, hear, hearCode, type Known, type Mark, mayLeave, newerOf } from './protocol.ts'
-import { isBulk, streams } from './streams.ts'
+import { isBulk, streamsHook } from './streams.ts'
 
 /** What was refused may have waited for what has come now. */
 export async function retry(ctx: Context): Promise<void> {
@@ -100,7 +100,7 @@ interface Waiting {
 const refuse = (zh: string, en: string) => new DomainError('REFUSED', { sentence: { zh, en } })
 
 async function enter(ctx: Context, services: Services, { stream: name, key, valueSealed }: Waiting): Promise<void> {
-  const stream = streams.get(name)
+  const stream = ctx.hooks.find(streamsHook, name)
   if (stream === undefined || stream.from === services.zone)
     throw refuse('本网不接收这类内容。请核对两个网的版本。', 'This zone takes nothing of the kind. Compare the versions of both.')
   const parsed = stream.schema.nullable().safeParse(JSON.parse(services.secrets.open(valueSealed)))

@@ -7,14 +7,14 @@ import { notices, noticesShown } from './notice.ts'
 import { followRosters, rosters, sendRosters } from './roster.ts'
 import { exchangeHandlers } from './routes.ts'
 import { exchangeTasks } from './status.ts'
-import { streams } from './streams.ts'
+import { streamsHook } from './streams.ts'
 
 export { enterItems }
 export { describeFile } from './describe.ts'
 export { backupDays } from './retention.ts'
-export { release, shownSince, standingNotices, whenShown, withdrawNotice } from './notice.ts'
+export { release, shownSince, standingNotices, noticeShownHook, withdrawNotice } from './notice.ts'
 export { pairDemo } from './roster.ts'
-export { isPaired, send, type Stream, streams } from './streams.ts'
+export { isPaired, send, type Stream, streamsHook } from './streams.ts'
 
 export const exchange: Module = {
   name: 'exchange',
@@ -29,11 +29,15 @@ export const exchange: Module = {
     { table: 'exchange.notice_shown', placement: 'reference', master: 'extranet', open: 'no persons' },
     { table: 'exchange.roster_due', placement: 'local', open: 'no persons' },
   ],
-  provides() {
-    streams.set(notices.name, notices).set(noticesShown.name, noticesShown).set(rosters.name, rosters)
-  },
+  hooks: [
+    streamsHook.implement(notices.name, notices),
+    streamsHook.implement(noticesShown.name, noticesShown),
+    streamsHook.implement(rosters.name, rosters),
+  ],
   projections: [followRosters],
   handlers: exchangeHandlers,
   tasks: exchangeTasks,
   jobs: (services) => [enterItems(services), watchFolders(services), ...(services.zone === 'extranet' ? [sendRosters(services)] : [])],
 }
+
+export * from './deprecated.ts'

@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { Day, Id, line } from '#contract/schemas'
 import { findNode } from '#modules/directory/organisations'
-import { type Context, hashOf, put, type Services, sql, validationError } from '#platform'
+import { type Context, defineHook, hashOf, put, type Services, sql, validationError } from '#platform'
 import { addDays, addWorkingDays, dayOf, daysFrom, tooPersonal } from '#rules'
 import { send, type Stream } from './streams.ts'
 
@@ -46,8 +46,8 @@ function daysOnArrival({ fromOn, untilOn }: Days, today: string, county: string)
   return { fromOn: today, untilOn: last > shifted ? last : shifted }
 }
 
-/** Who is told when the days of a notice have come in, by the name of their module; filled in `Module.provides`. */
-export const whenShown = new Map<string, (ctx: Context, services: Services, id: string) => Promise<void>>()
+/** Listeners that run when a notice's display dates arrive from the extranet, keyed by module name. */
+export const noticeShownHook = defineHook<(ctx: Context, services: Services, id: string) => Promise<void>>('exchange.noticeShown')
 
 export const noticesShown: Stream<z.output<typeof Shown>> = {
   name: 'notice-shown',
@@ -57,7 +57,7 @@ export const noticesShown: Stream<z.output<typeof Shown>> = {
   line: ({ fromOn, untilOn }) => `${fromOn} 至 ${untilOn}`,
   async receive(ctx, services, id, days) {
     await keep(ctx, 'exchange.notice_shown', id, days)
-    for (const follow of whenShown.values()) await follow(ctx, services, id)
+    for (const follow of ctx.hooks.all(noticeShownHook)) await follow(ctx, services, id)
   },
 }
 

@@ -77,16 +77,16 @@ export async function make(ctx: Context, services: Services, node: Node, id: str
 export async function summarise(ctx: Context, { zone, secrets }: Services, node: Node, id: string) {
   const { letterSealed, emptied } = await getPackage(ctx, id)
   if (emptied !== null)
-    return { digest: emptied.digest, parts: emptied.parts.map(({ stream, count }) => ({ words: wordsOf(stream), count, items: [] })) }
+    return { digest: emptied.digest, parts: emptied.parts.map(({ stream, count }) => ({ words: wordsOf(ctx, stream), count, items: [] })) }
   const text = secrets.open(letterSealed)
   const isAll = zone === 'intranet'
   const parts = [...Map.groupBy((JSON.parse(text) as Letter).items, ({ stream }) => stream)].map(([stream, items]) => ({
-    words: wordsOf(stream),
+    words: wordsOf(ctx, stream),
     count: items.length,
     items: items.slice(0, isAll ? undefined : samples).map(({ key, value }) => ({
       stream,
       key,
-      line: lineOf(stream, value),
+      line: lineOf(ctx, stream, value),
       whole: isAll && value !== null ? JSON.stringify(value) : null,
     })),
   }))

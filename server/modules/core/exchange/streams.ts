@@ -1,7 +1,7 @@
 /** What other modules use: a stream is one kind of thing that crosses, from the zone that is its master. */
 import type { z } from 'zod'
 import type { Zone } from '#contract/core/exchange'
-import { type Context, DomainError, put, type LocalizedText, type Services, sql } from '#platform'
+import { type Context, defineHook, DomainError, put, type LocalizedText, type Services, sql } from '#platform'
 import { mayLeave } from './protocol.ts'
 
 export interface Stream<T> {
@@ -17,15 +17,15 @@ export interface Stream<T> {
   receive(ctx: Context, services: Services, key: string, value: T | null): Promise<void>
 }
 
-/** By name; filled in `Module.provides`. */
-export const streams = new Map<string, Stream<unknown>>()
+/** The streams that the app sends or receives, keyed by stream name. */
+export const streamsHook = defineHook<Stream<unknown>>('exchange.streams')
 
-export const wordsOf = (name: string): LocalizedText => streams.get(name)?.words ?? { zh: name, en: name }
+export const wordsOf = (ctx: Context, name: string): LocalizedText => ctx.hooks.find(streamsHook, name)?.words ?? { zh: name, en: name }
 
 /** Null for a deletion; empty for what this zone cannot read. */
-export function lineOf(name: string, value: unknown): string | null {
+export function lineOf(ctx: Context, name: string, value: unknown): string | null {
   if (value === null) return null
-  const stream = streams.get(name)
+  const stream = ctx.hooks.find(streamsHook, name)
   const parsed = stream?.schema.safeParse(value)
   return stream !== undefined && parsed?.success === true ? stream.line(parsed.data) : ''
 }

@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { RoomRecord } from '#contract/core/rooms'
 import { type Context, DomainError, deleteFiles, type Job, type Services, sql } from '#platform'
 import { close } from './actions.ts'
-import { inRoom, keptMonths, of, type Room, roomKinds } from './room.ts'
+import { inRoom, keptMonths, of, type Room, roomKindsHook } from './room.ts'
 
 type Kept = z.output<typeof RoomRecord>
 type Whose = { accountId: string | null }
@@ -18,7 +18,7 @@ export const picturesIn = (ctx: Context, room: Room) =>
 
 /** All of it for whom the record of the room names, and for others what shows themselves. @throws DomainError NOT_FOUND for who has nothing to do with it */
 async function keptFor(ctx: Context, room: Room) {
-  const kind = roomKinds.get(room.kind)
+  const kind = ctx.hooks.find(roomKindsHook, room.kind)
   const all = (await kind?.mayReview(ctx, room)) === true
   const mine = ({ accountId }: Whose) => all || accountId === ctx.account.id
   const [recordings, pictures] = [(await recordingsIn(ctx, room)).filter(mine), (await picturesIn(ctx, room)).filter(mine)]

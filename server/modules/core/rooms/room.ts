@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import type { RoomPart } from '#contract/core/rooms'
 import { findPlaces } from '#modules/directory/agencies'
-import { domainError, type Context, DomainError, insert, type Node, type LocalizedText, sql } from '#platform'
+import { defineHook, domainError, type Context, DomainError, insert, type Node, type LocalizedText, sql } from '#platform'
 import { count, nationalDefault } from '#rules'
 
 export interface Room {
@@ -30,8 +30,8 @@ export interface RoomKind {
   mayReview(ctx: Context, room: Room): Promise<boolean>
 }
 
-/** By the name of the kind; set in `Module.provides`. */
-export const roomKinds = new Map<string, RoomKind>()
+/** The access rules of each kind of room, keyed by `Room.kind`. */
+export const roomKindsHook = defineHook<RoomKind>('rooms.kinds')
 
 export const keptMonths = (): number => count('ROOM-KEEP', 'months', nationalDefault)
 

@@ -4,7 +4,7 @@ import type { z } from 'zod'
 import type { RoomPart, Seat as Given } from '#contract/core/rooms'
 import { domainError, type Context, DomainError, hashOf, idOf, insert, isId, type Secrets, sql } from '#platform'
 import { answer } from './rings.ts'
-import { inRoom, keyOf, mustBeOpen, of, type Room, roomKinds } from './room.ts'
+import { inRoom, keyOf, mustBeOpen, of, type Room, roomKindsHook } from './room.ts'
 
 export interface Seat {
   id: string
@@ -47,7 +47,7 @@ export const isThere = async (ctx: Context, room: Room, { id }: Seat): Promise<b
 
 /** What the signed-in person is in this room now. @throws DomainError NOT_FOUND, as if there were no such room */
 export async function partOf(ctx: Context, room: Room) {
-  const may = await roomKinds.get(room.kind)?.partOf(ctx, room)
+  const may = await ctx.hooks.find(roomKindsHook, room.kind)?.partOf(ctx, room)
   if (may === undefined) throw new DomainError('NOT_FOUND')
   return may
 }

@@ -33,7 +33,7 @@ export {
   lockAgencies,
   writeAgency,
 } from './save.ts'
-export { provideRegisterSync, syncRegister } from './syncRegister.ts'
+export { registerSyncHook, syncRegister } from './syncRegister.ts'
 
 export const agencies: Module = {
   name: 'agencies',
@@ -46,3 +46,5 @@ export const agencies: Module = {
   },
   seed,
 }
+
+export * from './deprecated.ts'

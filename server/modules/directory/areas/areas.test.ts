@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createTestDatabase, type TestDatabase } from '#test-app'
-import { type Context, openPool, type Pool, type Services, sql, transact } from '#platform'
+import { type Context, createHookRegistry, openPool, type Pool, type Services, sql, transact, withHooks } from '#platform'
 import { areas } from './index.ts'
 import { find, listChildren, search } from './read.ts'
 
@@ -9,7 +9,7 @@ let pool: Pool
 
 beforeAll(async () => {
   place = await createTestDatabase()
-  pool = openPool(place.url, 'jobs', 2)
+  pool = withHooks(openPool(place.url, 'jobs', 2), createHookRegistry([areas]))
   // The seed asks the platform for nothing.
   await transact(pool, async (ctx) => areas.seed?.(ctx, {} as Services))
 })

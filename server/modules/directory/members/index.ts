@@ -1,5 +1,5 @@
 /** Members, their branches and their rights. */
-import { provideMemberCounts, provideMemberNames, provideOpenWork } from '#modules/directory/organisations'
+import { memberCountsHook, memberNamesHook, openWorkHook } from '#modules/directory/organisations'
 import type { Module } from '#platform'
 import { followBranches, whoIsInGroup } from './projections.ts'
 import { namesOf } from './read.ts'
@@ -39,18 +39,16 @@ export { endsBelow } from './standing.ts'
 export { type RosterMember, rosterOf, talliesOf } from './roster.ts'
 export { holdsMembers, keepOwnPhone, refuseTaken, write as writeMember } from './write.ts'
 export { introduced, transferIn } from './letter.ts'
-export { atBranch, mustBeFreeToGo, provideUndecided, transfer, transferOut } from './transfer.ts'
+export { atBranch, mustBeFreeToGo, transferGuardHook, transfer, transferOut } from './transfer.ts'
 
 export const members: Module = {
   name: 'members',
   tables,
   handlers: routes,
-  provides() {
-    provideMemberCounts(memberCounts)
-    provideMemberNames(namesOf)
-    provideOpenWork(whoIsInGroup)
-  },
+  hooks: [memberCountsHook.implement(memberCounts), memberNamesHook.implement(namesOf), openWorkHook.implement('members', whoIsInGroup)],
   measures,
   projections: [followBranches, seekSecretaries],
   seed,
 }
+
+export * from './deprecated.ts'

@@ -9,6 +9,7 @@ import type { Role } from '#contract/roles'
 import { directlyBelow, endSeats, findNode } from '#modules/directory/organisations'
 import {
   type Context,
+  defineSingleHook,
   DomainError,
   endPosts,
   holdersOf,
@@ -61,14 +62,12 @@ export function atBranch<T>(ctx: Context, branch: Branch, work: (there: Context)
 }
 
 /** What is being decided about a member is known to a module that stands above. */
-let undecided: ((ctx: Context, county: string, memberId: string) => Promise<void>) | undefined
-export function provideUndecided(provided: typeof undecided): void {
-  undecided = provided
-}
+export const transferGuardHook =
+  defineSingleHook<(ctx: Context, county: string, memberId: string) => Promise<void>>('members.transferGuard')
 
 /** Asked before one member moves; a merger or a split waits for nobody. @throws DomainError WRONG_STATE */
 export const mustBeFreeToGo = (ctx: Context, from: Branch, memberId: string): Promise<void> =>
-  atBranch(ctx, from, async (there) => undecided?.(there, from.county, memberId))
+  atBranch(ctx, from, async (there) => there.hooks.find(transferGuardHook)?.(there, from.county, memberId))
 
 /** Ends their time in a branch, with its offices and seats, and hands their records on. @param to null: outside the province */
 async function leave(ctx: Context, from: Branch, to: Branch | null, memberIds: readonly string[] | null, move: Move): Promise<Leaving[]> {

@@ -1,11 +1,24 @@
 /** Given a small tree — province, two prefectures, counties, townships, branches — what a document changes, and what it may not. */
 import { randomUUID } from 'node:crypto'
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { createTestDatabase, type TestDatabase } from '#test-app'
-import { type Caller, type Context, DomainError, type Node, openPool, type Pool, sql, transact, newKeys, Secrets } from '#platform'
+import {
+  type Caller,
+  type Context,
+  createHookRegistry,
+  DomainError,
+  type Node,
+  openPool,
+  type Pool,
+  sql,
+  transact,
+  newKeys,
+  Secrets,
+  withHooks,
+} from '#platform'
 import { addOrganisations, recountAll } from './add.ts'
 import { list, preview, put } from './change.ts'
-import { countOfMembers, namesOfMembers, provideMemberCounts, provideMemberNames } from './hooks.ts'
+import { memberCountsHook, memberNamesHook } from './hooks.ts'
 import type { Kind } from './kinds.ts'
 import { findNode } from './nodes.ts'
 import { pathUnder } from './paths.ts'
@@ -104,16 +117,15 @@ const events = (name: string) =>
     select type, data from platform.event where node_id = ${node(name).id} and starts_with(type, 'organisations.') order by position`),
   )
 
-const countedBefore = countOfMembers
-
 beforeAll(async () => {
   place = await createTestDatabase()
-  pool = openPool(place.url, 'app', 4)
-  provideMemberCounts(async (ctx, among) => {
+  const counts = memberCountsHook.implement(async (ctx, among) => {
     const rows = await ctx.query(sql<{ id: string }>`select id from (${among}) as counted(county, id)`)
     const sum = rows.reduce((all, { id }) => all + (members.get(id) ?? 0), 0)
     return { full: sum, all: sum }
   })
+  const names = memberNamesHook.implement(async (_ctx, ids) => new Map(ids.map((id) => [id, '王秀英'])))
+  pool = withHooks(openPool(place.url, 'app', 4), createHookRegistry([{ name: 'members', hooks: [counts, names] }]))
   plant('省委', 'LOCAL_COMMITTEE', null, '530000')
   plant('甲州委', 'LOCAL_COMMITTEE', '省委', '532500')
   plant('乙州委', 'LOCAL_COMMITTEE', '省委', '532600')
@@ -147,9 +159,7 @@ beforeAll(async () => {
   })
 })
 
-// Was: the files this process ran afterwards counted nobody anywhere, and one of them failed now and then.
 afterAll(async () => {
-  if (countedBefore !== undefined) provideMemberCounts(countedBefore)
   await pool.end()
   await place.close()
 })
@@ -316,12 +326,6 @@ describe('on paper', () => {
   })
 
   test('a term seats one secretary', async () => {
-    // Other test files of this process may have loaded the members.
-    const known = namesOfMembers
-    provideMemberNames(async (_ctx, ids) => new Map(ids.map((id) => [id, '王秀英'])))
-    onTestFinished(() => {
-      if (known !== undefined) provideMemberNames(known)
-    })
     const seat = { role: '书记', memberId: randomUUID(), name: '王秀英', from: '2026-03-31', until: null, source: 'ELECTED' } as const
     const term = { seq: 1, startOn: '2026-03-31', nominalEndOn: '2031-03-31', extendedTo: null, seats: [seat] }
     expect(

@@ -3,7 +3,7 @@ import { addYears, findRule, rule } from '#rules'
 import { type Context, put, Scope, sql, update } from '#platform'
 import { spell } from '#modules/directory/areas'
 import { renamed } from './affiliations.ts'
-import { namesOfMembers } from './hooks.ts'
+import { memberNamesHook } from './hooks.ts'
 import { thresholds } from './findings.ts'
 import { kinds, nameOfKind } from './kinds.ts'
 import { type Case, type ChangeOf, type Plan, present, sameNameBeside, emitOrganisationEvent } from './plan.ts'
@@ -83,7 +83,7 @@ const nameOfRule = (ruleId: string) => (thresholds.includes(ruleId) ? (findRule(
 
 /** Seats under the names on record, held by who belongs here or below. Whoever sits there already stays, wherever they belong now. */
 async function seated(ctx: Context, path: string, wanted: readonly SeatHeld[], before: readonly SeatHeld[]) {
-  const names = await namesOfMembers?.(
+  const names = await ctx.hooks.find(memberNamesHook)?.(
     ctx,
     wanted.map(({ memberId }) => memberId),
     new Scope(path),

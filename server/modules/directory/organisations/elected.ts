@@ -4,7 +4,7 @@ import { dayOf } from '#rules'
 import { put } from './change.ts'
 import { type Kind, kinds, nameOfKind } from './kinds.ts'
 import { endedAlready } from './plan.ts'
-import { giveOffice, seatGuests } from './seated.ts'
+import { assignPostsHook, seatGuests } from './seated.ts'
 import { findTerm, putTerm, type TermHeld } from './terms.ts'
 
 /** The reason why this organisation holds no member election, or undefined if it holds one. Source: 基层组织选举工作条例 2. */
@@ -43,7 +43,7 @@ export async function seatElected(
   if (before !== null && before.seq !== term.seq) await putTerm(ctx, node.id, { ...before, seats: [] }, term.startOn)
   // An extension seats nobody.
   if (before?.seq === term.seq && before.extendedTo !== term.extendedTo) return
-  await giveOffice?.(ctx, services, node, { outgoing: before?.seats ?? [], vouched })
+  await ctx.hooks.find(assignPostsHook)?.(ctx, services, node, { outgoing: before?.seats ?? [], vouched })
   await seatGuests(ctx, services, node)
   ctx.after(() => services.forget())
 }

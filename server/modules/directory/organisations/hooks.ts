@@ -1,5 +1,5 @@
-/** What organisations ask of the modules after them, which they may not import: those hand it down (`Module.provides`). */
-import { type Context, type RawBuilder, type Scope, type LocalizedText, sql } from '#platform'
+/** What organisations ask of the modules after them, which they may not import: those hand it down (`Module.hooks`). */
+import { type Context, defineHook, defineSingleHook, type RawBuilder, type Scope, type LocalizedText, sql } from '#platform'
 import { type Kind, kinds } from './kinds.ts'
 import { isWithin } from './paths.ts'
 
@@ -12,20 +12,12 @@ export interface MemberCounts {
 type Count = (ctx: Context, among: RawBuilder<unknown>) => Promise<MemberCounts>
 
 /** How members are counted; given a relation (county, organisation id), sums over it in one statement. */
-export let countOfMembers: Count | undefined
-
-export function provideMemberCounts(provided: Count): void {
-  countOfMembers = provided
-}
+export const memberCountsHook = defineSingleHook<Count>('organisations.memberCounts')
 
 type Names = (ctx: Context, ids: readonly string[], scope?: Scope) => Promise<Map<string, string>>
 
 /** Names on record of those of these people who belong inside the scope, the caller's unless told, by id. */
-export let namesOfMembers: Names | undefined
-
-export function provideMemberNames(provided: Names): void {
-  namesOfMembers = provided
-}
+export const memberNamesHook = defineSingleHook<Names>('organisations.memberNames')
 
 /** What still goes on at an organisation that is to end: what becomes of it, and what has to be finished first. */
 export interface OpenWork {
@@ -34,20 +26,18 @@ export interface OpenWork {
 }
 
 /** @param isMerged another organisation goes on with its affairs */
-type FindOpenWork = (ctx: Context, organisation: { id: string; county: string }, isMerged: boolean) => Promise<OpenWork>
+export type FindOpenWork = (ctx: Context, organisation: { id: string; county: string }, isMerged: boolean) => Promise<OpenWork>
 
-const finders = new Set<FindOpenWork>()
-
-/** Called by each module that keeps something open at organisations. */
-export const provideOpenWork = (find: FindOpenWork): void => void finders.add(find)
+/** Finds a module's unfinished work at an organisation. Keyed by module name. */
+export const openWorkHook = defineHook<FindOpenWork>('organisations.openWork')
 
 export async function findOpenWork(ctx: Context, organisation: { id: string; county: string }, isMerged: boolean): Promise<OpenWork> {
-  const found = await Promise.all(Array.from(finders, (find) => find(ctx, organisation, isMerged)))
+  const found = await Promise.all(ctx.hooks.all(openWorkHook).map((find) => find(ctx, organisation, isMerged)))
   return { effects: found.flatMap(({ effects }) => effects), blockers: found.flatMap(({ blockers }) => blockers) }
 }
 
 const counted = async (ctx: Context, among: RawBuilder<unknown>): Promise<MemberCounts> =>
-  countOfMembers === undefined ? { full: 0, all: 0 } : countOfMembers(ctx, among)
+  ctx.hooks.find(memberCountsHook)?.(ctx, among) ?? { full: 0, all: 0 }
 
 /** Members who belong to this organisation directly. */
 export const countMembers = (ctx: Context, { county, id }: { county: string; id: string }): Promise<MemberCounts> =>

@@ -2,7 +2,7 @@
 import type { Context, LocalizedText } from '#platform'
 import { addOrganisations } from './add.ts'
 import { countAbove, end, latestBeginning } from './affiliations.ts'
-import { countMembers, namesOfMembers } from './hooks.ts'
+import { countMembers, memberNamesHook } from './hooks.ts'
 import { kinds } from './kinds.ts'
 import { pathUnder } from './paths.ts'
 import {
@@ -91,7 +91,7 @@ export async function split({ ctx, organisation, document }: Case, change: Chang
   const members = await countMembers(ctx, organisation)
   const ids = [...new Set(change.memberIds)]
   const leaving = ids.length
-  const known = await namesOfMembers?.(ctx, ids)
+  const known = await ctx.hooks.find(memberNamesHook)?.(ctx, ids)
   const names = ids.flatMap((id) => known?.get(id) ?? [])
   return {
     effects: [

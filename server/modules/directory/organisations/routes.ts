@@ -7,7 +7,7 @@ import { findGoLiveDay, setGoLiveDay } from './goLive.ts'
 import { correct } from './particulars.ts'
 import { get, listChildren } from './read.ts'
 import { search } from './search.ts'
-import { giveOffice, seatGuests } from './seated.ts'
+import { assignPostsHook, seatGuests } from './seated.ts'
 import { assertTopOrganisation } from './top.ts'
 
 export function routes(services: Services): RouteHandler[] {
@@ -24,7 +24,7 @@ export function routes(services: Services): RouteHandler[] {
     handle(contract.putChange, async (ctx, { node, params, body }) => {
       const record = await change.put(ctx, services, node, params.changeId, body)
       if (body.change.kind === 'TERM') {
-        await giveOffice?.(ctx, services, node)
+        await ctx.hooks.find(assignPostsHook)?.(ctx, services, node)
         await seatGuests(ctx, services, node)
       }
       ctx.after(() => services.forget())

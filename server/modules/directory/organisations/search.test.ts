@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { areas, spell } from '#modules/directory/areas'
 import { createTestDatabase, type TestDatabase } from '#test-app'
-import { type Context, openPool, type Pool, Scope, type Services, sql, transact } from '#platform'
+import { type Context, createHookRegistry, openPool, type Pool, Scope, type Services, sql, transact, withHooks } from '#platform'
 import { demoId } from './demo/data.ts'
 import { organisations } from './index.ts'
 import { findNode } from './nodes.ts'
@@ -13,7 +13,7 @@ let pool: Pool
 
 beforeAll(async () => {
   place = await createTestDatabase()
-  pool = openPool(place.url, 'jobs', 4)
+  pool = withHooks(openPool(place.url, 'jobs', 4), createHookRegistry([areas, organisations]))
   // Neither seed asks the platform for anything.
   const services = {} as Services
   await transact(pool, async (ctx) => areas.seed?.(ctx, services))

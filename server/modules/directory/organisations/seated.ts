@@ -1,6 +1,6 @@
 /** Whoever leads an organisation by a document is to work for it on the platform. The module that gives posts stands above and says how. */
 import { isCommittee } from '#contract/roles'
-import { accountsOf, type Context, endPosts, type Node, type Services, subjectsAt } from '#platform'
+import { accountsOf, type Context, defineSingleHook, endPosts, type Node, type Services, subjectsAt } from '#platform'
 import { type SeatHeld, seatsOf } from './terms.ts'
 
 /** An election that was held and approved on the platform. */
@@ -14,12 +14,7 @@ export interface Elected {
 type GiveOffice = (ctx: Context, services: Services, organisation: Node, elected?: Elected) => Promise<void>
 
 /** Called after a term of office was entered, in the same transaction. */
-export let giveOffice: GiveOffice | undefined
-
-/** Called by the module that gives posts (`Module.provides`). */
-export function provideOffices(provided: GiveOffice): void {
-  giveOffice = provided
-}
+export const assignPostsHook = defineSingleHook<GiveOffice>('organisations.assignPosts')
 
 /**
  * Whoever has a seat in a committee belongs to one of the branches below. As a guest of the committee they find its meetings, answer, sign in and confirm

@@ -1,5 +1,5 @@
 /** Registers 名册: what exists rather than happens, by the definitions in procedures/registers. */
-import { provideRegisterSync } from '#modules/directory/agencies'
+import { registerSyncHook } from '#modules/directory/agencies'
 import { type Module, transact } from '#platform'
 import { followOrganisations } from './projections.ts'
 import { routes } from './routes.ts'
@@ -17,7 +17,7 @@ export const registers: Module = {
   tables,
   handlers: routes,
   projections: [followOrganisations],
-  provides: () => provideRegisterSync(syncStations),
+  hooks: [registerSyncHook.implement(syncStations)],
   // An installation that is older than the register of stations gets it at its next start.
   async whileOpen({ pool }) {
     await transact(pool, fillOnce)

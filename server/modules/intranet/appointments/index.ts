@@ -1,7 +1,7 @@
 /** Appointments 任免: the establishment, moves, selection and appointment, travel abroad. Intranet only. */
-import { stepHooks, finders } from '#modules/core/cases'
+import { caseStepsHook, choicesHook } from '#modules/core/cases'
 import * as contract from '#contract/intranet/appointments'
-import { whenShown } from '#modules/core/exchange'
+import { noticeShownHook } from '#modules/core/exchange'
 import { handlePaper } from '#modules/portal/papers'
 import { done, handle, type Module } from '#platform'
 import { ofAppointments } from './appointment.ts'
@@ -22,14 +22,14 @@ export const appointments: Module = {
     handlePaper(contract.getAppointmentForm, (ctx, call) => appointmentForm(ctx, services, call)),
     handle(contract.listTravelDocuments, (ctx, { node }) => listDocuments(ctx, node)),
   ],
-  provides() {
-    stepHooks.set('cadre-appointment', ofAppointments)
-    stepHooks.set('cadre-travel', ofJourneys)
-    whenShown.set('appointments', countNotice)
-    finders.set('appointments.positions', positions)
-    finders.set('appointments.files', files)
-    finders.set('appointments.certificates', certificates)
-  },
+  hooks: [
+    caseStepsHook.implement('cadre-appointment', ofAppointments),
+    caseStepsHook.implement('cadre-travel', ofJourneys),
+    noticeShownHook.implement('appointments', countNotice),
+    choicesHook.implement('appointments.positions', positions),
+    choicesHook.implement('appointments.files', files),
+    choicesHook.implement('appointments.certificates', certificates),
+  ],
   tasks: kinTasks,
   seed,
 }

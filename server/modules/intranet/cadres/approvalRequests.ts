@@ -2,9 +2,9 @@
 import * as contract from '#contract/intranet/cadres'
 import { importLrmx, openFromRoster } from '#contract/intranet/dossier'
 import { type FactKind, partOf } from '#contract/intranet/personnel'
-import { type WatchedWish, watchedWishes } from '#modules/portal/identity'
+import { type WatchedWish, auditedApprovalsHook } from '#modules/portal/identity'
 import { findNode } from '#modules/directory/organisations'
-import { hashOf, idOf, listApproved, sql, type TasksOf } from '#platform'
+import { hashOf, type HookImplementation, idOf, listApproved, sql, type TasksOf } from '#platform'
 import { isNear } from './file.ts'
 import { look } from './auditedRead.ts'
 
@@ -31,11 +31,13 @@ const ofFile: WatchedWish = {
 /** The id of the wish will do for the new file. */
 const toForm = ({ id }: { id: string }) => `${page}&lrmx=${id}`
 
-export function watchWishes(): void {
-  for (const { id } of [contract.putCadre, contract.putFact, contract.strikeFact, contract.openSealed, openFromRoster])
-    watchedWishes.set(id, ofFile)
-  watchedWishes.set(importLrmx.id, { read: () => Promise.resolve(true), hrefOf: toForm })
-}
+/** The operations whose approval requests reveal the content of a personnel file. */
+export const approvalHooks: readonly HookImplementation[] = [
+  ...[contract.putCadre, contract.putFact, contract.strikeFact, contract.openSealed, openFromRoster].map(({ id }) =>
+    auditedApprovalsHook.implement(id, ofFile),
+  ),
+  auditedApprovalsHook.implement(importLrmx.id, { read: () => Promise.resolve(true), hrefOf: toForm }),
+]
 
 /** A form is not kept while it waits, so whoever asked brings it again. */
 export const toImport: TasksOf = async (ctx) => {

@@ -7,7 +7,7 @@ import { routes } from './routes.ts'
 import { toNote } from './sealed.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
-import { toImport, watchWishes } from './approvalRequests.ts'
+import { approvalHooks, toImport } from './approvalRequests.ts'
 
 export {
   accountsNear,
@@ -35,7 +35,7 @@ export const cadres: Module = {
   name: 'cadres',
   tables,
   handlers: (services) => [...routes(services), ...dossierRoutes(services)],
-  provides: watchWishes,
+  hooks: approvalHooks,
   projections: [
     followingMoves(
       'cadres',

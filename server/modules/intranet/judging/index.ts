@@ -1,6 +1,6 @@
 /** Judging 人才评审, on the intranet only: blind review of applications that came in from outside. Only whether they were chosen goes back. */
 import * as contract from '#contract/intranet/judging'
-import { streams } from '#modules/core/exchange'
+import { streamsHook } from '#modules/core/exchange'
 import { done, handle, type Module } from '#platform'
 import { arriving } from './application.ts'
 import { decide, getJudged, listJudged, putReviewers } from './office.ts'
@@ -31,9 +31,7 @@ export const judging: Module = {
     handle(contract.declareTies, (ctx, { node, body }) => done(declareTies(ctx, services, node, body))),
     handle(contract.putVerdict, (ctx, { node, params, body }) => done(putVerdict(ctx, services, node, params.seatId, body))),
   ],
-  provides() {
-    streams.set(arriving.name, arriving)
-  },
+  hooks: [streamsHook.implement(arriving.name, arriving)],
   tasks,
   seed,
 }

@@ -1,5 +1,5 @@
 /** Civil servants 公务员: grades, the yearly assessment and statistics. It keeps nothing itself: all is facts in the files of `cadres`. Intranet only. */
-import { stepHooks, finders } from '#modules/core/cases'
+import { caseStepsHook, choicesHook } from '#modules/core/cases'
 import * as contract from '#contract/intranet/servants'
 import { handlePaper } from '#modules/portal/papers'
 import { handle, type Module } from '#platform'
@@ -21,12 +21,12 @@ export const servants: Module = {
     handlePaper(contract.getServantFiguresBook, (ctx, { node, query }) => figuresBook(ctx, node, query.on)),
   ],
   tasks,
-  provides() {
-    finders.set('servants.people', findPeople)
-    finders.set('servants.units', findUnits)
-    for (const [code, judge] of Object.entries(judges)) stepHooks.set(code, judgedBy(judge))
+  hooks: [
+    choicesHook.implement('servants.people', findPeople),
+    choicesHook.implement('servants.units', findUnits),
+    ...Object.entries(judges).map(([code, judge]) => caseStepsHook.implement(code, judgedBy(judge))),
     // Only its own page can fill in a sheet.
-    stepHooks.set('yearly-assessment', { ...judgedBy(judgeSheet), isOffered: () => Promise.resolve(false) })
-  },
+    caseStepsHook.implement('yearly-assessment', { ...judgedBy(judgeSheet), isOffered: () => Promise.resolve(false) }),
+  ],
   seed,
 }

@@ -1,5 +1,5 @@
 /** Admission 发展党员: what the 25 steps (procedures/membership/admission.ts) check, count, print and do to the record of a person. */
-import { stepHooks } from '#modules/core/cases'
+import { caseStepsHook } from '#modules/core/cases'
 import { followingMoves } from '#modules/directory/organisations'
 import type { Module } from '#platform'
 import { follow, followOthers } from './projections.ts'
@@ -15,9 +15,7 @@ export const admission: Module = {
   handlers: routes,
   projections: [followOthers, followingMoves('admission', ['admission.way'])],
   tasks: tasksOf,
-  provides() {
-    stepHooks.set('admission', ofAdmissions)
-  },
+  hooks: [caseStepsHook.implement('admission', ofAdmissions)],
   seed,
   jobs: (services) => [follow(services)],
 }

@@ -1,6 +1,6 @@
 /** Dues 党费: what each member pays, and the book in which an organisation keeps it to the 分. */
-import { stepHooks } from '#modules/core/cases'
-import { provideOpenWork } from '#modules/directory/organisations'
+import { caseStepsHook } from '#modules/core/cases'
+import { openWorkHook } from '#modules/directory/organisations'
 import type { Module } from '#platform'
 import { followBooks, moneyLeft } from './projections.ts'
 import { ofReliefs } from './relief.ts'
@@ -16,8 +16,5 @@ export const dues: Module = {
   handlers: routes,
   projections: [followBooks],
   tasks: tasksOf,
-  provides() {
-    stepHooks.set('dues-relief', ofReliefs)
-    provideOpenWork(moneyLeft)
-  },
+  hooks: [caseStepsHook.implement('dues-relief', ofReliefs), openWorkHook.implement('dues', moneyLeft)],
 }

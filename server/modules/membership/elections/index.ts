@@ -1,5 +1,5 @@
 /** Elections (换届选举): step hooks and documents for procedures/membership/election.ts. Source: 基层组织选举工作条例 (2020). */
-import { stepHooks } from '#modules/core/cases'
+import { caseStepsHook } from '#modules/core/cases'
 import { getElection, getElectionOutlook, getElectionPaper } from '#contract/membership/elections'
 import { handlePaper } from '#modules/portal/papers'
 import { handle, type Module } from '#platform'
@@ -21,7 +21,7 @@ export const elections: Module = {
       paperOf(ctx, await readElection(ctx, services, node, params.caseId), query.paper),
     ),
   ],
-  provides: () => void stepHooks.set('election', ofElections),
+  hooks: [caseStepsHook.implement('election', ofElections)],
   projections: [followEnds],
   jobs: (services) => [endLapsed(services)],
 }

@@ -1,6 +1,6 @@
 /** States and ends 党籍变动: what the definitions `standing` and `disposition` do to the record of a member. It keeps nothing itself. */
-import { stepHooks } from '#modules/core/cases'
-import { provideUndecided } from '#modules/directory/members'
+import { caseStepsHook } from '#modules/core/cases'
+import { transferGuardHook } from '#modules/directory/members'
 import type { Module } from '#platform'
 import { refuseUndecided } from './about.ts'
 import { ofChanges } from './changes.ts'
@@ -11,9 +11,9 @@ export const standing: Module = {
   name: 'standing',
   tables: [],
   tasks: timesThatAreUp,
-  provides() {
-    provideUndecided(refuseUndecided)
-    stepHooks.set('standing', ofChanges)
-    stepHooks.set('disposition', ofDispositions)
-  },
+  hooks: [
+    transferGuardHook.implement(refuseUndecided),
+    caseStepsHook.implement('standing', ofChanges),
+    caseStepsHook.implement('disposition', ofDispositions),
+  ],
 }

@@ -1,5 +1,5 @@
 /** Transfers (组织关系转接): step hooks for the three procedures in procedures/membership/transfer*.ts. */
-import { stepHooks } from '#modules/core/cases'
+import { caseStepsHook } from '#modules/core/cases'
 import * as contract from '#contract/membership/transfers'
 import { handle, handleReading, type Module } from '#platform'
 import { ofComing } from './inbound.ts'
@@ -26,11 +26,11 @@ export const transfers: Module = {
     }),
     handle(contract.importTransferFile, async (ctx, { node, body }) => ({ caseId: await takeFile(ctx, services, node, body.file) })),
   ],
-  provides() {
-    stepHooks.set('transfer', ofGoing)
-    stepHooks.set('transfer-in', ofComing)
-    stepHooks.set('transfer-whole', ofWhole)
-  },
+  hooks: [
+    caseStepsHook.implement('transfer', ofGoing),
+    caseStepsHook.implement('transfer-in', ofComing),
+    caseStepsHook.implement('transfer-whole', ofWhole),
+  ],
   projections: [followOthers],
   jobs: (services) => [look(services)],
   tasks: async (ctx) => (ctx.caller.post === null ? [...(await reportingTasks(ctx)), ...(await proposedTasks(ctx))] : stuckTasks(ctx)),

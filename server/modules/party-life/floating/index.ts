@@ -1,5 +1,5 @@
 /** Floating members: departure, the electronic pass and reception by a host. Member, home and host share one record. */
-import { provideFloatingPeople } from '#modules/party-life/meetings'
+import { floatingPeopleHook } from '#modules/party-life/meetings'
 import type { Module } from '#platform'
 import { followOthers, people } from './projections.ts'
 import { jobs } from './jobs.ts'
@@ -22,7 +22,7 @@ export const floating: Module = {
   tables,
   handlers: routes,
   // Meetings stand below and know nothing of who is away.
-  provides: () => provideFloatingPeople(people),
+  hooks: [floatingPeopleHook.implement(people)],
   projections: [followOthers, followRecords],
   jobs: () => jobs,
   tasks: tasksOf,

@@ -1,7 +1,7 @@
 /** Guests who are assigned to a branch, and its members who take part elsewhere: known to a module above, which hands them down. */
 import type { z } from 'zod'
 import type { TakenPart } from '#contract/party-life/meetings'
-import type { Context } from '#platform'
+import { type Context, defineSingleHook } from '#platform'
 import type { MeetingScope } from './scope.ts'
 
 export interface Guest {
@@ -21,13 +21,13 @@ export interface FloatingPeople {
 /** With the gathering, where the platform knows it. */
 export type Part = z.output<typeof TakenPart> & { gatheringId: string | null }
 
-export let floatingPeople: FloatingPeople = {
+const noFloatingPeople: FloatingPeople = {
   guestsOf: () => Promise.resolve([]),
   awayFrom: () => Promise.resolve(new Set()),
   partsOf: () => Promise.resolve([]),
 }
 
-/** Called by the module that knows them (`Module.provides`). */
-export function provideFloatingPeople(people: FloatingPeople): void {
-  floatingPeople = people
-}
+export const floatingPeopleHook = defineSingleHook<FloatingPeople>('meetings.floatingPeople')
+
+/** The app's implementation, or one with empty results if it has none. */
+export const floatingPeople = (ctx: Context): FloatingPeople => ctx.hooks.find(floatingPeopleHook) ?? noFloatingPeople

@@ -30,7 +30,7 @@ export async function leadersAbove(ctx: Context, organisation: Node) {
  */
 export async function related(ctx: Context, branch: MeetingScope, guests: readonly Invited[]): Promise<Invited[]> {
   if (guests.every(({ memberId }) => memberId === null)) return [...guests]
-  const known = [...(await leadersAbove(ctx, branch)), ...(await floatingPeople.guestsOf(ctx, branch, null, dayOf(ctx.now)))]
+  const known = [...(await leadersAbove(ctx, branch)), ...(await floatingPeople(ctx).guestsOf(ctx, branch, null, dayOf(ctx.now)))]
   return Promise.all(
     guests.map(async (guest, n) => {
       const { memberId } = guest

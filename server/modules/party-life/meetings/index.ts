@@ -1,6 +1,6 @@
 /** Gatherings: planned, announced, held, recorded, confirmed and archived. */
-import { provideOpenWork } from '#modules/directory/organisations'
-import { roomKinds } from '#modules/core/rooms'
+import { openWorkHook } from '#modules/directory/organisations'
+import { roomKindsHook } from '#modules/core/rooms'
 import type { Module } from '#platform'
 import { cancelAfterEnd, followOrganisations, keepRosters, openAt } from './projections.ts'
 import { measures } from './measures.ts'
@@ -27,7 +27,7 @@ export { list as listGatherings, listOwn as listOwnGatherings } from './search.t
 export { type Revision, revisionsOf } from './revisions.ts'
 export { askConfirmers } from './contributors.ts'
 export { admitGuest, findRecord, guestsAt, type GuestThere } from './floating.ts'
-export { type FloatingPeople, provideFloatingPeople } from './floatingPeople.ts'
+export { type FloatingPeople, floatingPeopleHook } from './floatingPeople.ts'
 export { idWithoutRecord } from './guests.ts'
 export { keepRostersOf } from './projections.ts'
 export { type MeetingScope, reachOf } from './scope.ts'
@@ -39,10 +39,7 @@ export const meetings: Module = {
   name: 'meetings',
   tables,
   handlers: routes,
-  provides() {
-    provideOpenWork(openAt)
-    roomKinds.set('gathering', ofGatherings)
-  },
+  hooks: [openWorkHook.implement('meetings', openAt), roomKindsHook.implement('gathering', ofGatherings)],
   tasks: toJoin,
   measures,
   projections: [followOrganisations, cancelAfterEnd, keepRosters],

@@ -158,7 +158,7 @@ export async function listMine(ctx: Context, counties: readonly string[], query:
     my: row.my === null ? null : { ...row.my, deviceAt: utc(row.my.deviceAt), confirmedAt: utc(row.my.confirmedAt) },
   }))
   const past = items.filter((row) => settled.includes(row.state) && isAsked(row.my))
-  const parts = await floatingPeople.partsOf(ctx, memberId, query.month)
+  const parts = await floatingPeople(ctx).partsOf(ctx, memberId, query.month)
   const elsewhere = parts
     .filter(({ gatheringId }) => !items.some(({ id }) => id === gatheringId))
     .map(({ gatheringId: _id, ...part }) => part)

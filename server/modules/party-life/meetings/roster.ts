@@ -35,10 +35,10 @@ export async function snapshotRoster(ctx: Context, organisation: Node, gathering
   const ids = members.map((member) => member.memberId)
   const exempt = new Map(await exemptIn(ctx, organisation, dayOf(new Date(gathering.plannedStart))))
   // One membership, the life of several organisations (FLOW-LIFE): whoever takes part elsewhere is not asked here.
-  for (const id of await floatingPeople.awayFrom(ctx, organisation, on)) if (!exempt.has(id)) exempt.set(id, 'FLOATING')
+  for (const id of await floatingPeople(ctx).awayFrom(ctx, organisation, on)) if (!exempt.has(id)) exempt.set(id, 'FLOATING')
   const flowIn = isOfCommittee(gathering.segments)
     ? []
-    : (await floatingPeople.guestsOf(ctx, organisation, gathering.groupId, on)).filter(({ memberId }) => !ids.includes(memberId))
+    : (await floatingPeople(ctx).guestsOf(ctx, organisation, gathering.groupId, on)).filter(({ memberId }) => !ids.includes(memberId))
   const flowInIds = flowIn.map(({ memberId }) => memberId)
   const guests = gathering.guests
     .map(({ id, memberId, ...guest }) => ({ ...guest, id: memberId ?? idWithoutRecord(`${gathering.id} ${id}`) }))

@@ -8,6 +8,7 @@ import {
   type Agreement,
   type Context,
   decide,
+  defineHook,
   DomainError,
   done,
   handle,
@@ -31,8 +32,8 @@ export interface WatchedWish {
   hrefOf(wish: Agreement, asked: Asked): string
 }
 
-/** By the id of the operation; filled in `Module.provides`. */
-export const watchedWishes = new Map<string, WatchedWish>()
+/** Approval requests whose reads are audited by another module, keyed by operation id. */
+export const auditedApprovalsHook = defineHook<WatchedWish>('identity.auditedApprovals')
 
 async function askedIn(ctx: Context, { secrets }: Services, { county, id }: Agreement): Promise<Asked> {
   const { sealed } = await ctx.get(
@@ -42,7 +43,7 @@ async function askedIn(ctx: Context, { secrets }: Services, { county, id }: Agre
 }
 
 const read = async (ctx: Context, services: Services, wish: Agreement): Promise<boolean> =>
-  (await watchedWishes.get(wish.operation)?.read(ctx, services, wish, await askedIn(ctx, services, wish))) ?? true
+  (await ctx.hooks.find(auditedApprovalsHook, wish.operation)?.read(ctx, services, wish, await askedIn(ctx, services, wish))) ?? true
 
 /** Told once, by whoever comes first. */
 function tellOutcome(ctx: Context, { id, accountId, about, fetched, reason }: Agreement, agreed: boolean, href = '/agreements') {
@@ -77,7 +78,7 @@ export const agreementRoutes = (services: Services): RouteHandler[] => [
     const wish = (await listAgreements(ctx)).others.find(({ id }) => id === params.agreementId)
     if (wish !== undefined && !(await read(ctx, services, wish))) throw new DomainError('NOT_FOUND')
     const decided = await decide(ctx, services, services.operations, params.agreementId, body)
-    const watched = watchedWishes.get(decided.operation)
+    const watched = ctx.hooks.find(auditedApprovalsHook, decided.operation)
     if (watched !== undefined && body.agreed)
       await tellOutcome(ctx, decided, true, watched.hrefOf(decided, await askedIn(ctx, services, decided)))
     ctx.audit({ operation: contract.decideAgreement.id, county: decided.county, subjectId: decided.nodeId, rows: 1 })
@@ -114,7 +115,7 @@ export const tellAgreements: Projection = {
         if (others.length === 0) await notifyAll(ctx, [asked.accountId], { ...common, ...nobody })
         await notifyAll(ctx, others, {
           ...common,
-          ...(watchedWishes.has(asked.operation) && { body: untold }),
+          ...(ctx.hooks.find(auditedApprovalsHook, asked.operation) !== undefined && { body: untold }),
           title: { zh: `请您同意：${asked.byName}提出的一件事`, en: `Please decide on what ${asked.byName} asks for` },
           because: { zh: '重要的事由两个人办理，您负责这个范围。', en: 'What matters takes two people, and you answer for this place.' },
         })

@@ -1,6 +1,6 @@
 /** Identity: signing in, posts and devices, notifications and files, said in the field's words. The platform does the work. */
 import { postBatchStates, postProposalStates } from '#contract/portal/postBatches'
-import { provideOffices } from '#modules/directory/organisations'
+import { assignPostsHook } from '#modules/directory/organisations'
 import type { Module } from '#platform'
 import { knowActs } from './auditActions.ts'
 import { agreementRoutes, tellAgreements } from './approvals.ts'
@@ -16,7 +16,7 @@ import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
 
 export { addActs } from './auditActions.ts'
-export { type WatchedWish, watchedWishes } from './approvals.ts'
+export { type WatchedWish, auditedApprovalsHook } from './approvals.ts'
 export type { PostProposal, ProposalResult } from './batches/check.ts'
 export { addPostProposals, checkPostProposals, submitPostBatch } from './batches/propose.ts'
 export { openFor } from './phoneNumbers.ts'
@@ -45,9 +45,11 @@ export const identity: Module = {
     knowActs(services.operations)
     return [routes, postRoutes, batchRoutes, agreementRoutes, inboxRoutes, fileRoutes, auditRoutes].flatMap((part) => part(services))
   },
-  provides: () => provideOffices(giveToRegistered),
+  hooks: [assignPostsHook.implement(giveToRegistered)],
   projections: [tellAgreements, takeBackFirstSteps],
   tasks: approvalTasks,
   jobs: (services) => [smsJob(services)],
   seed,
 }
+
+export * from './deprecated.ts'

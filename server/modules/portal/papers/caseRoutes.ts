@@ -1,5 +1,5 @@
 /** Papers of cases are written from what their reader may see, with the rights of whoever asks. */
-import { stepHooks, readShown } from '#modules/core/cases'
+import { caseStepsHook, readShown } from '#modules/core/cases'
 import { handOut } from '#modules/core/certificates'
 import { getCasePaper, getFollowedPaper, getMyCasePaper } from '#contract/core/caseDocuments'
 import * as cases from '#contract/core/cases'
@@ -37,7 +37,10 @@ export function caseRoutes(services: Services): RouteHandler[] {
       return () => writeCertificate(shown, certificate, guide)
     }
     const item = await itemOf(ctx, caller, guide)
-    const [follows, title = '收件回执'] = [stepHooks.get(guide.code), shown.entries.find(({ id }) => id === entryId)?.paper?.zh]
+    const [follows, title = '收件回执'] = [
+      ctx.hooks.find(caseStepsHook, guide.code),
+      shown.entries.find(({ id }) => id === entryId)?.paper?.zh,
+    ]
     const mark = await follows?.seen?.(ctx, services, await readShown(ctx, services, shown), title)
     if (item === undefined)
       return transferPaper(shown, entryId, guide, ctx.now) ?? (() => writeCasePaper(shown, entryId, guide, ctx.now, mark))

@@ -8,7 +8,18 @@ import type { BodyOf } from '#contract/operation'
 import { holds, reaches } from '#contract/roles'
 import { reachOf, listMine, listOwnGatherings, revisionsOf } from '#modules/party-life/meetings'
 import { namesOf } from '#modules/directory/organisations'
-import { domainError, type Context, DomainError, onBehalfOf, type Node, type Post, checkIdempotency, type Services, sql } from '#platform'
+import {
+  defineSingleHook,
+  domainError,
+  type Context,
+  DomainError,
+  onBehalfOf,
+  type Node,
+  type Post,
+  checkIdempotency,
+  type Services,
+  sql,
+} from '#platform'
 import { addDays, dayOf } from '#rules'
 import { type CalendarEntry, writeCalendar } from './calendar.ts'
 
@@ -77,12 +88,11 @@ export async function revoke(ctx: Context, id: string): Promise<void> {
 }
 
 type Entries = (ctx: Context) => Promise<CalendarEntry[]>
-let entriesOf: Entries = () => Promise.resolve([])
 
-/** What a later module puts into the caller's own calendar (`Module.provides`). */
-export function provideCalendarEntries(provided: Entries): void {
-  entriesOf = provided
-}
+/** Entries that a later module adds to the caller's own calendar. */
+export const calendarEntriesHook = defineSingleHook<Entries>('papers.calendarEntries')
+
+const entriesOf: Entries = async (ctx) => ctx.hooks.find(calendarEntriesHook)?.(ctx) ?? []
 
 /** Days before and after today that a calendar shows: thirteen months each way, as the phone keeps them. */
 const shownDays = 396

@@ -6,7 +6,7 @@ import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
 export type { CalendarEntry } from './calendar.ts'
-export { provideCalendarEntries } from './feeds.ts'
+export { calendarEntriesHook } from './feeds.ts'
 export { finished } from './caseFormat.ts'
 export { fonts } from './fonts.ts'
 export { handlePaper } from './handlePaper.ts'

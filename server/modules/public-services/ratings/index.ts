@@ -1,5 +1,5 @@
 /** Ratings 好差评: what a public service was worth to whoever was served, in their own judgement and in trips they did not have to make. */
-import { stepHooks } from '#modules/core/cases'
+import { caseStepsHook } from '#modules/core/cases'
 import type { Module } from '#platform'
 import { followCases, jobs } from './links.ts'
 import { ofRatings } from './statistics.ts'
@@ -14,8 +14,6 @@ export const ratings: Module = {
   handlers: routes,
   projections: [followCases],
   measures: [ofRatings, ofSavings],
-  provides() {
-    stepHooks.set('bad-review', ofOrders)
-  },
+  hooks: [caseStepsHook.implement('bad-review', ofOrders)],
   jobs,
 }

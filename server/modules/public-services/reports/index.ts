@@ -1,5 +1,5 @@
 /** Reports 随手拍: what residents see and send, from the photo to their last word. Each is a case; this module knows its place, its unit and its tokens. */
-import { stepHooks } from '#modules/core/cases'
+import { caseStepsHook } from '#modules/core/cases'
 import type { Module } from '#platform'
 import { forgetOld, forgetUnused, tellHolders } from './jobs.ts'
 import { measures } from './measures.ts'
@@ -30,11 +30,11 @@ export const reports: Module = {
   projections: [followClosings],
   tasks: toUnseal,
   measures,
-  provides() {
-    stepHooks.set('report', ofReports)
-    stepHooks.set('whistle', ofWhistles)
-    stepHooks.set('complaint', ofComplaints)
-  },
+  hooks: [
+    caseStepsHook.implement('report', ofReports),
+    caseStepsHook.implement('whistle', ofWhistles),
+    caseStepsHook.implement('complaint', ofComplaints),
+  ],
   jobs: (services) => [tellHolders(services), forgetOld, forgetUnused],
   seed,
 }

@@ -1,5 +1,5 @@
 /** Services 政务服务: the catalogue of items, and what their cases need beside the engine: who may apply, mandates, and the parts of one thing in life. */
-import { stepHooks } from '#modules/core/cases'
+import { caseStepsHook } from '#modules/core/cases'
 import type { Module } from '#platform'
 import { ofApplications, ofMandates } from './application.ts'
 import { ofComplaints } from './complaints.ts'
@@ -26,11 +26,11 @@ export const services: Module = {
   projections: [tellLives],
   tasks: roundToGo,
   jobs: (lent) => [advanceLives(lent)],
-  provides() {
-    for (const kind of ['service', 'life']) stepHooks.set(kind, ofApplications)
-    stepHooks.set('past', { erased: refuseErasing })
-    stepHooks.set('mandate', ofMandates)
-    stepHooks.set('home-visit', ofHomeVisits)
-    stepHooks.set('service-complaint', ofComplaints)
-  },
+  hooks: [
+    ...['service', 'life'].map((kind) => caseStepsHook.implement(kind, ofApplications)),
+    caseStepsHook.implement('past', { erased: refuseErasing }),
+    caseStepsHook.implement('mandate', ofMandates),
+    caseStepsHook.implement('home-visit', ofHomeVisits),
+    caseStepsHook.implement('service-complaint', ofComplaints),
+  ],
 }

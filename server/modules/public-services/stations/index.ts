@@ -1,5 +1,5 @@
 /** Stations 服务站: the page of a station, the queue at its counter, and what appointments, inspections and stock need beside their definitions. */
-import { stepHooks } from '#modules/core/cases'
+import { caseStepsHook } from '#modules/core/cases'
 import * as contract from '#contract/public-services/stations'
 import { handle, type Module } from '#platform'
 import { ofAppointments } from './booking.ts'
@@ -35,8 +35,5 @@ export const stations: Module = {
   projections: [followClosings],
   jobs: (services) => [callOff(services)],
   tasks: shortStock,
-  provides() {
-    stepHooks.set('appointment', ofAppointments)
-    stepHooks.set('inspection', ofInspections)
-  },
+  hooks: [caseStepsHook.implement('appointment', ofAppointments), caseStepsHook.implement('inspection', ofInspections)],
 }

@@ -1,7 +1,7 @@
 /** Talents 人才: what follows from an award. The application and the services are definitions (procedures/people). */
-import { stepHooks } from '#modules/core/cases'
+import { caseStepsHook } from '#modules/core/cases'
 import { getMyTalentCard } from '#contract/public-services/talents'
-import { streams } from '#modules/core/exchange'
+import { streamsHook } from '#modules/core/exchange'
 import { handle, type Module } from '#platform'
 import { getMyCard, ofServices } from './card.ts'
 import { inOwnProvince } from './province.ts'
@@ -14,11 +14,11 @@ export const talents: Module = {
   name: 'talents',
   tables: [],
   handlers: (services) => [handle(getMyTalentCard, (ctx) => getMyCard(ctx, services))],
-  provides() {
+  hooks: [
     // The intranet puts its own in the place of the first.
-    if (!streams.has(leaving.name)) streams.set(leaving.name, leaving)
-    streams.set(results.name, results)
-    stepHooks.set('talent', { ...ofApplications, ...inOwnProvince, moved: cross, erased: forget })
-    stepHooks.set('talent-service', ofServices)
-  },
+    streamsHook.implementDefault(leaving.name, leaving),
+    streamsHook.implement(results.name, results),
+    caseStepsHook.implement('talent', { ...ofApplications, ...inOwnProvince, moved: cross, erased: forget }),
+    caseStepsHook.implement('talent-service', ofServices),
+  ],
 }

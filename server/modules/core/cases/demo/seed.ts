@@ -40,7 +40,12 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
       const said = typeof answers === 'function' ? answers(today, members) : answers
       const opens =
         step === 'open'
-          ? await consequencesOf(procedure)?.opens?.(ctx, services, { defined, organisation, areaCode: area, atOffice: true, on }, said)
+          ? await consequencesOf(ctx, procedure)?.opens?.(
+              ctx,
+              services,
+              { defined, organisation, areaCode: area, atOffice: true, on },
+              said,
+            )
           : undefined
       const form = defined.forms[(step === 'open' ? defined.opens : defined.steps[step])?.form ?? ''] ?? {}
       rows.push({

@@ -51,7 +51,7 @@ export async function eraseCase(
     delete from persons.person p where p.id = ${applicantId}
       and not exists (select from platform.account where person_id = p.id)
       and not exists (select from cases.case k where k.applicant_id = p.id)`)
-  await consequencesOf(procedure)?.erased?.(ctx, { county, id }, services)
+  await consequencesOf(ctx, procedure)?.erased?.(ctx, { county, id }, services)
   ctx.audit({ operation: 'cases.eraseCase', county, subjectId: applicantId, rows: 1 })
   return gone
 }

@@ -58,7 +58,7 @@ export async function move(ctx: Context, services: Services, whole: CaseDetail, 
   const added: EntryRow[] = []
   let { life } = whole
   const known = isOfOrganisation(defined)
-  const follows = consequencesOf(defined.code)
+  const follows = consequencesOf(ctx, defined.code)
   const enter = async ({ step, side, entryId, nodeId, answers: sent, brought = {}, handOf }: Taken) => {
     const accountId = defined.sides[side] === 'machine' ? null : (handOf ?? whoActs(ctx))
     const form = defined.forms[defined.steps[step]?.form ?? '']

@@ -135,7 +135,7 @@ export const filedAbout = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows
 
 /** Is the caller kept from the case: by its list, or by what its module knows today? */
 export const isKeptFrom = async (ctx: Context, whole: CaseDetail): Promise<boolean> =>
-  keptApart(whole).includes(ctx.account.id) || ((await consequencesOf(whole.procedure)?.isApart?.(ctx, whole)) ?? false)
+  keptApart(whole).includes(ctx.account.id) || ((await consequencesOf(ctx, whole.procedure)?.isApart?.(ctx, whole)) ?? false)
 
 /** Whose own it is: whoever asked for it or is kept apart, and where it is decided whom the case names. */
 export const ownersOf = (

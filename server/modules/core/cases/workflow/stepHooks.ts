@@ -1,5 +1,5 @@
 /** Step hooks: the owning module runs a step's side effects in the same transaction. A hook that throws rejects the step. */
-import type { Context, Node, Services } from '#platform'
+import { type Context, defineHook, type Node, type Services } from '#platform'
 import { type Answers, kindOf } from '#procedures'
 import type { EntryRow, CaseDetail } from '../caseDetail.ts'
 
@@ -30,7 +30,7 @@ export interface StepHooks {
   erased(ctx: Context, whole: Pick<CaseDetail, 'county' | 'id'>, keys: Pick<Services, 'secrets'>): Promise<void>
 }
 
-/** By the kind of the procedure; filled in `Module.provides`. */
-export const stepHooks = new Map<string, Partial<StepHooks>>()
+/** Step hooks, keyed by procedure kind. */
+export const caseStepsHook = defineHook<Partial<StepHooks>>('cases.steps')
 
-export const consequencesOf = (code: string): Partial<StepHooks> | undefined => stepHooks.get(kindOf(code))
+export const consequencesOf = (ctx: Context, code: string): Partial<StepHooks> | undefined => ctx.hooks.find(caseStepsHook, kindOf(code))
