@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import type { Problem } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'
 import { type Answers, pathsOf, type Questions } from '../../shared/questions.ts'
-import { Fields } from './Fields.tsx'
+import { Fields } from './form/Fields.tsx'
 import { BottomSheet } from './Sheet.tsx'
 import { ErrorMessage } from './Wrong.tsx'
 

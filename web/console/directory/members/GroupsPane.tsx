@@ -5,7 +5,7 @@ import { type Branch, type Group, useGroupForm, useGroups, useGroupWords } from 
 import { useT } from '../../../shared/i18n.ts'
 import { Ask } from '../../ui/field/Ask.tsx'
 import { FormError } from '../../ui/field/Field.tsx'
-import { Asked } from '../../ui/field/Form.tsx'
+import { Fields } from '../../ui/form/Fields.tsx'
 import { SomeOf } from '../../ui/field/SomeOf.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 
@@ -71,9 +71,9 @@ function Form({ branchId, branch, group, onClose }: FormProps) {
 
   return (
     <form className="member-form" onSubmit={submit} noValidate>
-      <Asked value={value} change={change} wrong={wrong} asks={form.about} />
+      <Fields value={value} change={change} wrong={wrong} asks={form.about} />
       <SomeOf label={t('shared.groups.members')} chosen={form.memberIds} options={form.people} onChange={form.setMemberIds} />
-      <Asked value={value} change={change} wrong={wrong} asks={form.led} />
+      <Fields value={value} change={change} wrong={wrong} asks={form.led} />
       <FormError problem={problem} except={['body.name', 'body.leaderId']} />
       {ending ? (
         <Ask

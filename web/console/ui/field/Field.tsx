@@ -12,16 +12,20 @@ interface FieldProps {
   hint?: ReactNode
   /** Takes the whole row. */
   wide?: boolean
+  /** The child is a group of inputs with its own `aria-label`, so the label is only visual. */
+  group?: boolean
   children: ReactElement<{ id?: string; 'aria-invalid'?: boolean; 'aria-describedby'?: string | undefined; status?: string }>
 }
 
-export function Field({ label, wrong, hint, wide, children }: FieldProps) {
+export function Field({ label, wrong, hint, wide, group, children }: FieldProps) {
   const id = useId()
   const described = [wrong === undefined ? '' : `${id}-wrong`, hint === undefined ? '' : `${id}-hint`].filter(Boolean).join(' ')
   return (
     <div className="field" data-wide={wide ? '' : undefined} data-wrong={wrong === undefined ? undefined : ''}>
-      <label htmlFor={id}>{label}</label>
-      {cloneElement(children, { id, 'aria-invalid': wrong !== undefined, 'aria-describedby': described === '' ? undefined : described })}
+      {group ? <span className="label">{label}</span> : <label htmlFor={id}>{label}</label>}
+      {group
+        ? children
+        : cloneElement(children, { id, 'aria-invalid': wrong !== undefined, 'aria-describedby': described === '' ? undefined : described })}
       {hint !== undefined && (
         <p className="hint" id={`${id}-hint`}>
           {hint}

@@ -2,23 +2,19 @@
  * One form: what it asks is data, as in procedures. What is typed is kept until it is done, a refusal stands at its field, and Ctrl-S, Ctrl-Enter and the
  * button send alike.
  */
-import { Button, Checkbox, Input } from 'antd'
+import { Button } from 'antd'
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { same } from '#contract/portal/merge'
 import type { Problem } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { nameIn, pathsOf, type Question, type Questions, wrongWith } from '../../../shared/questions.ts'
+import { nameIn, pathsOf, type Question, type Questions } from '../../../shared/questions.ts'
 import { useUndo } from '../undo.tsx'
+import { Fields } from '../form/Fields.tsx'
 import { Differing } from '../list/Differing.tsx'
 import { Ask } from './Ask.tsx'
-import { Choice } from './Choice.tsx'
-import { DayField } from './DayField.tsx'
 import type { Draft } from './draft.ts'
-import { Field, FormError } from './Field.tsx'
+import { FormError } from './Field.tsx'
 import { useSaveKey } from './first.ts'
-import { LongText } from './LongText.tsx'
-import { NumberField } from './NumberField.tsx'
-import { TimeField } from './TimeField.tsx'
 
 type Below<Value> = { readonly [Name in keyof Value]?: string }
 
@@ -160,7 +156,7 @@ export function Form<Value extends object, Done>(props: FormProps<Value, Done>) 
       {groups.map((group) => (
         <fieldset key={group.title}>
           {group.title !== '' && <legend>{group.title}</legend>}
-          <Asked asks={group.asks} value={draft.value} change={draft.change} wrong={(name) => problem?.of(`body.${name}`)} />
+          <Fields asks={group.asks} value={draft.value} change={draft.change} wrong={(name) => problem?.of(`body.${name}`)} />
         </fieldset>
       ))}
       {children}
@@ -229,118 +225,4 @@ function Newer<Value extends object>({ asks, below, mine, theirs, onChoose }: Ne
     return isSame ? [] : [{ key, name, mine: own, theirs: other }]
   })
   return <Differing fields={fields} onKeepMine={() => onChoose(mine)} onTake={() => onChoose(theirs)} />
-}
-
-interface AskedProps<Value> {
-  asks: Questions<Value>
-  value: Value
-  change: (part: Partial<Value>) => void
-  /** What is wrong with an answer, by its name in what is sent. */
-  wrong: (name: string) => string | undefined
-}
-
-/** Questions as fields, for forms that have more to them than `Form`. */
-export function Asked<Value extends object>({ asks, value, change, wrong }: AskedProps<Value>) {
-  return Object.entries<Question<Value> | false | undefined>(asks).map(([name, question]) => {
-    if (!question) return null
-    const { label, hint, wide = false, sentAs = name, also } = question
-    if (question.type === 'yes/no') {
-      return (
-        <div key={name} data-wide="">
-          <Checkbox
-            checked={value[name as keyof Value] === true}
-            onChange={({ target }) => change({ [name]: target.checked } as Partial<Value>)}
-          >
-            {label}
-          </Checkbox>
-        </div>
-      )
-    }
-    const answer = value[name as keyof Value] as Answer
-    return (
-      <Field key={name} label={label} hint={hint} wide={wide} wrong={wrongWith(question, answer, wrong(sentAs))}>
-        {question.type === 'own' ? (
-          question.field
-        ) : (
-          <Control
-            question={question}
-            value={answer ?? ''}
-            onAnswer={(next) => change({ [name]: next, ...also?.(next as string | null) })}
-          />
-        )}
-      </Field>
-    )
-  })
-}
-
-/** A number where it is asked how many. */
-type Answer = string | number | null
-
-interface ControlProps {
-  question: Exclude<Question<object>, { type: 'own' | 'yes/no' }>
-  value: string | number
-  onAnswer: (answer: Answer) => void
-}
-
-/** The rest, which `Field` adds, ties the control to its label. */
-function Control({ question, value: answer, onAnswer, ...rest }: ControlProps) {
-  const value = String(answer)
-  switch (question.type) {
-    case 'count':
-      return (
-        <NumberField {...rest} min={0} max={question.most} precision={0} value={Number(value)} onChange={(count) => onAnswer(count ?? 0)} />
-      )
-    case 'time':
-      return <TimeField {...rest} value={value} onTime={onAnswer} />
-    case 'day':
-      return <DayField {...rest} value={value || null} onDay={(day) => (day === null && question.needed) || onAnswer(day)} />
-    case 'one of': {
-      const { options, none } = question
-      return (
-        <Choice
-          {...rest}
-          {...(none === undefined ? {} : { none })}
-          value={value}
-          options={options}
-          nameOf={(each) => nameIn(question, each)}
-          onChoose={(each) => onAnswer(each ?? '')}
-        />
-      )
-    }
-    case 'password':
-      return (
-        <Input.Password
-          {...rest}
-          autoComplete="new-password"
-          maxLength={question.longest}
-          value={value}
-          onChange={({ target }) => onAnswer(target.value)}
-        />
-      )
-    case 'digits':
-      return (
-        <Input
-          {...rest}
-          inputMode="numeric"
-          autoComplete="off"
-          maxLength={question.longest}
-          value={value}
-          onChange={({ target }) => onAnswer(target.value.trim())}
-        />
-      )
-    case 'text': {
-      const { longest, lines, example } = question
-      if (lines !== undefined) return <LongText {...rest} lines={lines} maxLength={longest} value={value} onText={onAnswer} />
-      return (
-        <Input
-          {...rest}
-          autoComplete="off"
-          maxLength={longest}
-          placeholder={example}
-          value={value}
-          onChange={({ target }) => onAnswer(target.value)}
-        />
-      )
-    }
-  }
 }

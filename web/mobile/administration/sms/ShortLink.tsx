@@ -6,7 +6,7 @@ import { addTranslations, useT } from '../../../shared/i18n.ts'
 import en from '../../../shared/administration/sms/i18n/shortLink.en.json'
 import zh from '../../../shared/administration/sms/i18n/shortLink.zh.json'
 import { useAction } from '../../../shared/query.ts'
-import { Fields } from '../../ui/Fields.tsx'
+import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ErrorMessage } from '../../ui/Wrong.tsx'
 

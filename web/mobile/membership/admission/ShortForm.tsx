@@ -6,12 +6,12 @@ import { useT } from '../../../shared/i18n.ts'
 import { optionsInOrder } from '../../../shared/options.ts'
 import { draftOf, keepDraft } from '../../../shared/offline/drafts.ts'
 import { showWrong } from '../../../shared/focus.ts'
+import { among } from '../../../shared/questions.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { today } from '../../ui/days.ts'
-import { Field } from '../../ui/Field.tsx'
-import { OneOf } from '../../ui/OneOf.tsx'
+import { FormField } from '../../ui/form/FormField.tsx'
 import { ErrorMessage } from '../../ui/Wrong.tsx'
-import { Question } from '../../public-services/services/Question.tsx'
+import { ProcedureField } from '../../public-services/services/ProcedureField.tsx'
 
 /** More choices stand in a list that opens. */
 const mostSpread = 6
@@ -40,35 +40,26 @@ export function ShortForm({ form, name, act, before, busy, problem, onSend, onCl
     >
       {questions.map(({ key, field, fault }) => {
         const wrong = tried && fault !== undefined ? t(fault) : problem?.of(`body.answers.${key}`)
-        const options = optionsInOrder(field.options ?? {}).map(([value, words]) => ({ value, name: t(words) }))
+        const options = optionsInOrder(field.options ?? {}).map(([value, words]) => [value, t(words)] as const)
         const onChange = (value: unknown) => change(key, value)
         if (field.type !== 'one of' || options.length <= mostSpread)
           return (
-            <Question
+            <ProcedureField
               key={key}
               code="admission"
-              asked={key}
+              name={key}
               field={field}
               value={answers[key]}
-              wrong={wrong}
+              error={wrong}
               onChange={onChange}
-              onEnter={() => {}}
-              ofAnother
+              offerSelf={false}
             />
           )
+        const sorted = among(options.toSorted(([a], [b]) => a.localeCompare(b)))
+        const dropdown = { ...sorted, type: 'one of', label: t(field.words), none: t('mobile.reviews.choose') } as const
         return (
           <section key={key} className="card question">
-            <Field label={t(field.words)} wrong={wrong}>
-              {(attributes) => (
-                <OneOf
-                  {...attributes}
-                  none={t('mobile.reviews.choose')}
-                  options={options.toSorted((a, b) => a.value.localeCompare(b.value))}
-                  value={(answers[key] ?? '') as string}
-                  onChange={onChange}
-                />
-              )}
-            </Field>
+            <FormField definition={dropdown} value={answers[key]} error={wrong} onChange={onChange} />
           </section>
         )
       })}

@@ -15,7 +15,7 @@ import { arrangeYear, dayOfRow, fixedDays, type Kit, momentsOf, useYear, type Ye
 import { may, pathOf } from '../meetings/meeting/gathering.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { addDays, lastOf, today } from '../../ui/days.ts'
-import { Fields } from '../../ui/Fields.tsx'
+import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
 import { ErrorMessage } from '../../ui/Wrong.tsx'

@@ -7,7 +7,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { may } from '../meetings/meeting/gathering.ts'
-import { Fields } from '../../ui/Fields.tsx'
+import { Fields } from '../../ui/form/Fields.tsx'
 import { ErrorMessage } from '../../ui/Wrong.tsx'
 
 export function Ask({ packId }: { packId: string | null }) {

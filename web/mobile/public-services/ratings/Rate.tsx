@@ -12,7 +12,7 @@ import { arithmeticOf, confidenceOf, inYuan } from '../../../shared/public-servi
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Chips } from '../../ui/Chips.tsx'
 import { Choice } from '../../ui/Choice.tsx'
-import { Fields } from '../../ui/Fields.tsx'
+import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
 import { ErrorMessage } from '../../ui/Wrong.tsx'

@@ -22,7 +22,7 @@ import { useOperation, useSending, useAsyncAction } from '../../../shared/query.
 import { nameOf } from '../../../shared/public-services/reports/marks.ts'
 import { BeforeAfter, LastSaid, Line } from '../../../shared/public-services/reports/Story.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { Fields } from '../../ui/Fields.tsx'
+import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
 import { Rows } from '../../ui/Rows.tsx'

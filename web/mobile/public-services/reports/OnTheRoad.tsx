@@ -18,7 +18,7 @@ import { marksOf, nameOf } from '../../../shared/public-services/reports/marks.t
 import { BeforeAfter, LastSaid, Line } from '../../../shared/public-services/reports/Story.tsx'
 import { InPostAt, useSession } from '../../../shared/session.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { Fields } from '../../ui/Fields.tsx'
+import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { Rows } from '../../ui/Rows.tsx'
 import { jobId, useJobs } from './jobs.ts'

@@ -13,7 +13,7 @@ import { today } from '../../ui/days.ts'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
 import { ErrorMessage } from '../../ui/Wrong.tsx'
-import { Question } from './Question.tsx'
+import { ProcedureField } from './ProcedureField.tsx'
 
 interface QuestionsProps {
   guide: Guide
@@ -145,14 +145,14 @@ export function Questions({
       {here.map(([key, field]) => {
         const fault = tried === key ? faults.find(([one]) => one === key)?.[1] : undefined
         return (
-          <Question
+          <ProcedureField
             key={key}
             code={guide.code}
-            asked={key}
+            name={key}
             field={field}
             area={place?.chosen?.code}
             value={answers[key]}
-            wrong={fault && localize(fault)}
+            error={fault && localize(fault)}
             onChange={(value) => onChange({ ...answers, [key]: value })}
             onEnter={goOn}
           />

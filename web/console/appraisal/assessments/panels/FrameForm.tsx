@@ -10,7 +10,7 @@ import { useT } from '../../../../shared/appraisal/assessments/panels/translatio
 import { useAction } from '../../../../shared/query.ts'
 import { DayField } from '../../../ui/field/DayField.tsx'
 import { Field, FormError } from '../../../ui/field/Field.tsx'
-import { Asked } from '../../../ui/field/Form.tsx'
+import { Fields } from '../../../ui/form/Fields.tsx'
 import { NumberField } from '../../../ui/field/NumberField.tsx'
 import { TimeField } from '../../../ui/field/TimeField.tsx'
 import { useToday } from '../../../ui/field/today.ts'
@@ -96,7 +96,7 @@ export function FrameForm({ params, held, onDone }: Props & { onDone: () => void
         )}
       </div>
       <div className="frame-row">
-        <Asked
+        <Fields
           value={frame}
           change={(part) => setFrame({ ...frame, ...part })}
           wrong={() => undefined}

@@ -2,25 +2,12 @@
 import { Button } from 'antd'
 import { Fragment, type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import {
-  amissIn,
-  type Answers,
-  asked,
-  type Attached,
-  type CompiledCondition,
-  type Field as Question,
-  type Form,
-  given,
-  type Person,
-} from '#procedures'
+import { amissIn, type Answers, asked, type CompiledCondition, type Field as Question, type Form, given } from '#procedures'
 import type { Problem } from '../../../../shared/client.ts'
-import { useLocalize, useT } from '../../../../shared/i18n.ts'
-import { optionsInOrder } from '../../../../shared/options.ts'
-import { Control } from '../CaseForm.tsx'
-import { Field, FormError } from '../../../ui/field/Field.tsx'
+import { useLocalize } from '../../../../shared/i18n.ts'
+import { FormError } from '../../../ui/field/Field.tsx'
 import { useSaveKey } from '../../../ui/field/first.ts'
-import { Card, Options, Typed } from './Controls.tsx'
-import { Scans } from './Scans.tsx'
+import { CounterField } from './CounterField.tsx'
 import { moveOn, toWrong } from './stops.ts'
 import { dayHere } from './useDesk.ts'
 
@@ -93,13 +80,13 @@ export function Questions({
         return (
           <Fragment key={key}>
             <div data-known={known.includes(key) ? '' : undefined}>
-              <Asked
+              <CounterField
                 // What was known and is taken away leaves its field too.
                 key={String(field.type !== 'person' && known.includes(key))}
                 code={code}
                 name={key}
                 field={field}
-                wrong={wrong}
+                error={wrong}
                 value={answers[key]}
                 onChange={(value) => onChange({ [key]: value })}
               />
@@ -116,61 +103,5 @@ export function Questions({
         {children}
       </div>
     </form>
-  )
-}
-
-interface AskedProps {
-  code: string
-  name: string
-  field: Question<CompiledCondition>
-  wrong: string | undefined
-  value: unknown
-  onChange: (value: unknown) => void
-}
-
-const typedIn: readonly string[] = ['text', 'number', 'money', 'account', 'day', 'year']
-
-function Asked({ code, name, field, wrong, value, onChange }: AskedProps) {
-  const t = useT()
-  const localize = useLocalize()
-  const { type, words, optional, options = {}, why } = field
-  const label = optional === true ? t('counter.optional', { question: localize(words) }) : localize(words)
-  const listed =
-    type === 'yes/no'
-      ? [true, false].map((each) => ({ value: each, label: t(each ? 'shared.answer.yes' : 'shared.answer.no') }))
-      : optionsInOrder(options).map(([key, called]) => ({ value: key, label: localize(called) }))
-  const group =
-    type === 'person' ? (
-      <Card label={label} value={value as Person | undefined} onChange={onChange} />
-    ) : type === 'files' ? (
-      <Scans label={label} hint={why && localize(why)} files={(value ?? []) as Attached[]} onFiles={onChange} />
-    ) : listed.length > 0 ? (
-      <Options label={label} options={listed} several={type === 'some of'} value={value} onChange={onChange} />
-    ) : undefined
-  if (group !== undefined)
-    return (
-      <div className="field" data-wrong={wrong === undefined ? undefined : ''}>
-        <span className="label">{label}</span>
-        {group}
-        {wrong !== undefined && (
-          <p className="wrong" role="alert">
-            {wrong}
-          </p>
-        )}
-      </div>
-    )
-  if (typedIn.includes(type))
-    return (
-      <Field label={label} wrong={wrong}>
-        <Typed field={field} value={value} onChange={onChange} />
-      </Field>
-    )
-  // What is chosen from the records needs a network, and is asked as on every desk.
-  return (
-    <div data-stop="">
-      <Field label={label} wrong={wrong}>
-        <Control code={code} name={name} organisationId={undefined} field={field} value={value} onChange={onChange} />
-      </Field>
-    </div>
   )
 }

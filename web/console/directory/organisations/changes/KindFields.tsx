@@ -6,7 +6,7 @@ import { Field } from '../../../ui/field/Field.tsx'
 import { OrganisationField } from '../../../ui/field/OrganisationField.tsx'
 import { PersonField } from '../../../ui/field/PersonField.tsx'
 import type { Organisation } from '../organisation/organisation.ts'
-import { Asked } from '../../../ui/field/Form.tsx'
+import { Fields } from '../../../ui/form/Fields.tsx'
 import { endsOneBelow, type KindFieldsProps } from './document.ts'
 import { NameFields, NewFields } from './NewFields.tsx'
 import { TermFields } from './TermFields.tsx'
@@ -56,7 +56,7 @@ export function KindFields(props: KindFieldsProps) {
     case 'EXCEPTION':
       return (
         <fieldset>
-          <Asked
+          <Fields
             value={typed}
             change={change}
             wrong={(name) => wrong(`change.${name}`)}

@@ -3,7 +3,7 @@ import { organisationKinds, sectors } from '#contract/directory/organisations'
 import { particularFields, particulars } from '#contract/directory/particulars'
 import { isCreditCode } from '#rules'
 import { useT } from '../../../../shared/i18n.ts'
-import { Asked } from '../../../ui/field/Form.tsx'
+import { Fields } from '../../../ui/form/Fields.tsx'
 import { AreaField } from '../../../party-life/floating/AreaField.tsx'
 import '../organisation/translations.ts'
 import { type KindFieldsProps, shortNameOf } from './document.ts'
@@ -12,7 +12,7 @@ import { type KindFieldsProps, shortNameOf } from './document.ts'
 export function NameFields({ typed, change, wrong }: KindFieldsProps) {
   const t = useT()
   return (
-    <Asked
+    <Fields
       value={typed}
       change={change}
       wrong={(name) => wrong(`change.${name}`)}
@@ -31,7 +31,7 @@ export function NewFields({ typed, change, wrong }: KindFieldsProps) {
     change({ units: typed.units.map((unit, n) => (n === at ? { ...unit, ...part } : unit)) })
   return (
     <>
-      <Asked
+      <Fields
         value={typed}
         change={change}
         wrong={(name) => wrong(`change.${name}`)}

@@ -4,7 +4,7 @@ import { type Call, useCalling } from '../../../../shared/party-life/meetings/ca
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { FormError } from '../../../ui/field/Field.tsx'
-import { Asked } from '../../../ui/field/Form.tsx'
+import { Fields } from '../../../ui/form/Fields.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
 
 interface CallingProps {
@@ -29,7 +29,7 @@ export function Calling({ what, gathering, onDone }: CallingProps) {
   return (
     <form onSubmit={(event) => void submit(event).catch(() => {})} aria-label={title}>
       <p>{consequence}</p>
-      <Asked {...answers} asks={asks} wrong={(name) => problem?.of(`body.${name}`)} />
+      <Fields {...answers} asks={asks} wrong={(name) => problem?.of(`body.${name}`)} />
       <FormError problem={problem} except={['body.']} />
       <div className="buttons">
         <Button htmlType="submit" type="primary" danger={danger} loading={busy} disabled={answers.value.reason.trim() === '' || isSame}>

@@ -2,7 +2,7 @@ import { Button, Input } from 'antd'
 import { capacities } from '#contract/party-life/meetings'
 import { useT } from '../../../../shared/i18n.ts'
 import { type Planned, useGuests } from '../../../../shared/party-life/meetings/plan.ts'
-import { Asked } from '../../../ui/field/Form.tsx'
+import { Fields } from '../../../ui/form/Fields.tsx'
 
 interface GuestFieldsProps {
   branchId: string
@@ -32,7 +32,7 @@ export function GuestFields({ branchId, guests, onGuests }: GuestFieldsProps) {
   )
   return (
     <>
-      <Asked
+      <Fields
         asks={{ ...asks, observer: { ...asks.observer, type: 'own', field: observer } }}
         value={value}
         change={change}

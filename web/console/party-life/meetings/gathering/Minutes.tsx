@@ -11,7 +11,7 @@ import { type Recorded, useOnRecord, useRecording, writtenOn } from '../../../..
 import { useDraft } from '../../../ui/field/draft.ts'
 import { FormError } from '../../../ui/field/Field.tsx'
 import { useSaveKey } from '../../../ui/field/first.ts'
-import { Asked } from '../../../ui/field/Form.tsx'
+import { Fields } from '../../../ui/form/Fields.tsx'
 import { useUndo } from '../../../ui/undo.tsx'
 import { AgendaMinutes } from './AgendaMinutes.tsx'
 import { Files } from '../../../ui/field/Files.tsx'
@@ -66,11 +66,11 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
         />
       )}
       <fieldset>
-        <Asked asks={asks} value={record} change={change} wrong={wrong} />
+        <Fields asks={asks} value={record} change={change} wrong={wrong} />
       </fieldset>
       <AgendaMinutes recording={recording} />
       <Speeches recording={recording} />
-      <Asked
+      <Fields
         asks={{
           minutes: {
             type: 'text',

@@ -4,7 +4,7 @@ import { getOrganisation } from '#contract/directory/organisations'
 import { useT } from '../../../../shared/i18n.ts'
 import type { Planned, Planning } from '../../../../shared/party-life/meetings/plan.ts'
 import { useOperation } from '../../../../shared/query.ts'
-import { Asked } from '../../../ui/field/Form.tsx'
+import { Fields } from '../../../ui/form/Fields.tsx'
 import { PersonField } from '../../../ui/field/PersonField.tsx'
 import { SomeOf } from '../../../ui/field/SomeOf.tsx'
 import { pathTo } from '../../../ui/address.ts'
@@ -38,7 +38,7 @@ export function PlanFields({ branchId, planning, change }: PlanFieldsProps) {
           {t('shared.groups.before')} <Link href={`${pathTo(branchId, 'members')}?groups=1`}>{t('shared.groups.add')}</Link>
         </p>
       )}
-      <Asked
+      <Fields
         asks={{
           ...asks,
           from: { ...asks.from, label: t('console.gathering.at') },

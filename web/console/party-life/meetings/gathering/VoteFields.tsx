@@ -2,7 +2,7 @@ import { Button } from 'antd'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useVote, type Vote } from '../../../../shared/party-life/meetings/votes.ts'
-import { Asked } from '../../../ui/field/Form.tsx'
+import { Fields } from '../../../ui/form/Fields.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { Why } from '../../../ui/list/Why.tsx'
 
@@ -22,9 +22,9 @@ export function VoteFields({ gathering, vote, wrong, onChange, onRemove }: VoteF
   return (
     <fieldset className="resolution">
       <legend>{t('shared.vote.title')}</legend>
-      <Asked asks={about} value={vote} change={onChange} wrong={wrong} />
-      {papers && <Asked {...papers} change={(part) => onChange({ papers: { ...papers.value, ...part } })} wrong={() => wrong('papers')} />}
-      <Asked asks={counts} value={vote} change={onChange} wrong={wrong} />
+      <Fields asks={about} value={vote} change={onChange} wrong={wrong} />
+      {papers && <Fields {...papers} change={(part) => onChange({ papers: { ...papers.value, ...part } })} wrong={() => wrong('papers')} />}
+      <Fields asks={counts} value={vote} change={onChange} wrong={wrong} />
       <div className="field resolution-end">
         <Button onClick={onRemove}>{t('console.remove')}</Button>
       </div>

@@ -3,7 +3,7 @@ import { cut } from '#contract/characters'
 import { useT } from '../../../../shared/i18n.ts'
 import { among } from '../../../../shared/questions.ts'
 import { type Item, newSpeech, type Recording } from '../../../../shared/party-life/meetings/record.ts'
-import { Fields } from '../../../ui/Fields.tsx'
+import { Fields } from '../../../ui/form/Fields.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
 import { VoteFields } from './VoteFields.tsx'
 

@@ -2,7 +2,7 @@
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useVote, type Vote } from '../../../../shared/party-life/meetings/votes.ts'
-import { Fields } from '../../../ui/Fields.tsx'
+import { Fields } from '../../../ui/form/Fields.tsx'
 
 interface VoteFieldsProps {
   gathering: Gathering

@@ -1,7 +1,7 @@
 import { capacities } from '#contract/party-life/meetings'
 import { useT } from '../../../../shared/i18n.ts'
 import { type Planned, useGuests } from '../../../../shared/party-life/meetings/plan.ts'
-import { Fields } from '../../../ui/Fields.tsx'
+import { Fields } from '../../../ui/form/Fields.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
 
 interface GuestsProps {

@@ -23,7 +23,7 @@ import { type Gathering, type GatheringPath, may, pathOf } from '../meeting/gath
 import { WithGathering } from '../meeting/WithGathering.tsx'
 import { Chips } from '../../../ui/Chips.tsx'
 import { addDays, today } from '../../../ui/days.ts'
-import { Fields } from '../../../ui/Fields.tsx'
+import { Fields } from '../../../ui/form/Fields.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { ErrorMessage } from '../../../ui/Wrong.tsx'

@@ -1,0 +1,67 @@
+import { lazy, type ReactElement, Suspense } from 'react'
+import { vocabulary } from '#contract/vocabulary'
+import type { Attached, Chosen, Member } from '#procedures'
+import { type ProcedureFieldProps, toFieldDefinition } from '../../../shared/form/procedureField.ts'
+import { EntryField } from '../../ui/field/EntryField.tsx'
+import { Files } from '../../ui/field/Files.tsx'
+import { PersonField } from '../../ui/field/PersonField.tsx'
+import { useToday } from '../../ui/field/today.ts'
+import { FormField } from '../../ui/form/FormField.tsx'
+import { PersonInputs } from './PersonInputs.tsx'
+
+const GroundControl = lazy(async () => ({ default: (await import('../../directory/maps/GroundControl.tsx')).GroundControl }))
+
+/** A choice with more options is shown as a dropdown. */
+const maxRadios = 11
+
+interface Props extends ProcedureFieldProps {
+  /** The organisation whose members and map are offered. */
+  organisationId?: string | undefined
+}
+
+/** Renders a field of a procedure or register through `FormField`. */
+export function ProcedureField({ error, ...props }: Props): ReactElement {
+  const { field, value, onChange } = props
+  const definition = { ...toFieldDefinition(field, useToday()), wide: true }
+  if (definition.type === 'radios' && definition.options.length > maxRadios) {
+    const dropdown = { ...definition, type: 'one of', none: '—', options: vocabulary(field.options ?? {}) } as const
+    return <FormField definition={dropdown} error={error} value={value} onChange={(next) => onChange(next === '' ? undefined : next)} />
+  }
+  const control = definition.type === 'custom' ? <CaseControl {...props} /> : undefined
+  return <FormField definition={definition} control={control} error={error} value={value} onChange={onChange} />
+}
+
+/** The controls that only cases use: people, register entries, attachments and maps. */
+export function CaseControl({
+  code,
+  name,
+  field: { type },
+  organisationId = '',
+  value,
+  onChange,
+  ...aria
+}: Omit<Props, 'error'>): ReactElement {
+  if (type === 'entry') return <EntryField {...aria} code={code} name={name} value={value as Chosen | undefined} onEntry={onChange} />
+  if (type === 'files') return <Files files={(value ?? []) as Attached[]} onFiles={onChange} />
+  if (type === 'person')
+    return (
+      <div className="stack">
+        <PersonInputs value={value} onChange={onChange} />
+      </div>
+    )
+  if (type === 'spot' || type === 'outline')
+    return (
+      <Suspense>
+        <GroundControl {...aria} type={type} organisationId={organisationId} value={value} onChange={onChange} />
+      </Suspense>
+    )
+  const member = value as Member | undefined
+  return (
+    <PersonField
+      {...aria}
+      organisationId={organisationId}
+      value={member === undefined ? null : { id: member.memberId, name: member.name }}
+      onPerson={(person) => onChange(person === null ? undefined : { memberId: person.id, name: person.name })}
+    />
+  )
+}

@@ -1,0 +1,73 @@
+import { lazy, type ReactElement, Suspense } from 'react'
+import { getMyLife } from '#contract/party-life/anniversaries'
+import type { Attached, Chosen, Member } from '#procedures'
+import type { ValueProps } from '../../../shared/form/fields.ts'
+import { type ProcedureFieldProps, toFieldDefinition } from '../../../shared/form/procedureField.ts'
+import { useT } from '../../../shared/i18n.ts'
+import { useOperation } from '../../../shared/query.ts'
+import { today } from '../../ui/days.ts'
+import { FormField, type RenderControl } from '../../ui/form/FormField.tsx'
+import { People } from '../../ui/People.tsx'
+import { EntryChoice } from './EntryChoice.tsx'
+import { FilesQuestion } from './FilesQuestion.tsx'
+import { PersonInputs } from './PersonInputs.tsx'
+import './translations.ts'
+
+const GroundField = lazy(async () => ({ default: (await import('../../../shared/directory/maps/GroundField.tsx')).GroundField }))
+
+interface Props extends ProcedureFieldProps {
+  /** Code of the area that a map field shows. */
+  area?: string | undefined
+  onEnter?: () => void
+  /** Whether a `person` field offers to fill in the user's own name. */
+  offerSelf?: boolean
+}
+
+/** Renders a procedure's field as a card, and supplies the controls that only cases use: people, entries, attachments and maps. */
+export function ProcedureField({ code, name, field, area, onEnter, offerSelf = true, ...state }: Props): ReactElement {
+  const t = useT()
+  const { type } = field
+  const { value, error, onChange } = state
+  const definition = toFieldDefinition(field, today())
+  const hint = field.why && t('mobile.services.why', { why: t(field.why) })
+  // These two render their own card.
+  if (type === 'person') return <PersonInputs {...state} definition={{ ...definition, hint }} offerSelf={offerSelf} />
+  if (type === 'some of') return <FormField {...state} definition={{ ...definition, hint }} />
+
+  const card = (content: ReactElement): ReactElement => (
+    <section className="card question">
+      {content}
+      {hint !== undefined && <p className="note">{hint}</p>}
+    </section>
+  )
+  const picker = { label: definition.label, wrong: error, onChange }
+  if (type === 'entry') return card(<EntryChoice {...picker} code={code} field={name} value={value as Chosen | undefined} />)
+  if (type === 'files') return card(<FilesQuestion {...picker} value={(value ?? []) as Attached[]} />)
+
+  const renderControl: RenderControl = (aria) =>
+    type === 'spot' || type === 'outline' ? (
+      <Suspense>
+        <GroundField {...aria} type={type} area={area} value={value} onChange={onChange} />
+      </Suspense>
+    ) : (
+      <MemberSelect {...aria} value={value} onChange={onChange} />
+    )
+  const marksOptional = field.optional === true && definition.type !== 'radios'
+  const label = marksOptional ? t('mobile.services.optional', { label: definition.label }) : definition.label
+  return card(<FormField {...state} definition={{ ...definition, label }} renderControl={renderControl} onEnter={onEnter} />)
+}
+
+/** Selects a member of the user's own branch. */
+function MemberSelect({ value, onChange, ...aria }: ValueProps & Parameters<RenderControl>[0]): ReactElement {
+  const t = useT()
+  const people = useOperation(getMyLife, {}).data?.branch ?? []
+  return (
+    <People
+      {...aria}
+      none={t('mobile.reviews.choose')}
+      people={people}
+      value={(value as Member | undefined)?.memberId ?? ''}
+      onChange={(memberId) => onChange(people.find((person) => person.memberId === memberId))}
+    />
+  )
+}
