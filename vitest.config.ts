@@ -1,33 +1,36 @@
 import { defineConfig } from 'vitest/config'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
-const outside = ['**/node_modules/**', '**/dist/**', '**/.data/**']
+const ignored = ['**/node_modules/**', '**/dist/**', '**/.data/**']
 const postgres = './server/test/postgres.setup.ts'
 const properties = './server/test/properties.setup.ts'
 const clock = './server/test/clock.setup.ts'
-/** Half of a test is PostgreSQL's, and half of a story the browser's: with two at a time, two processors are idle a seventh of the time. */
+/** Tests often wait for PostgreSQL or the browser, so two workers would leave two cores partly idle. */
 const maxWorkers = 3
-/** Files share what they import; to read the whole house anew for each took a quarter of the time. Each has its own database all the same. */
+/** Test files share their imports, because loading the app for each file is slow. Each file still has its own database. */
 const isolate = false
+/** Node imports the server's code itself, as in production. That is faster than transforming it with Vite. */
+const experimental = { viteModuleRunner: false, nodeLoader: false }
 
-/** How long is asked again whether something has happened: a machine that others use too stands still for seconds at times. */
-const patient = { poll: { timeout: 90_000 } }
+/** Timeouts are generous, because a shared machine can stall for seconds. */
+const polling = { poll: { timeout: 90_000 } }
 
-/** What `npm run check` asks of the whole house without a database: doors, words, tables, the interface. */
-const gates = [
+/** The tests of `npm run check`. They need no database. */
+const staticTests = [
   'server/test/{architecture,docs,forbidden,translationLoading}.test.ts',
   'server/test/compatibility/*.test.ts',
   'contract/{openapi,vocabulary}.test.ts',
   'web/shared/{styles,i18n/translations}.test.ts',
 ]
 
-/** What the issues ask to see from end to end, and the weight of the first visit. Everything else in a browser is `pages` (docs/adr/0033). */
+/** The main user stories and the size of the first visit. The other browser tests are the project `pages` (docs/adr/0033). */
 const stories = ['web/e2e/{story,border-village,floating-member,snap-and-report,station,video,bundle,go-live}.test.ts']
 
 /** Needs a spreadsheet program, and neither database nor pages. */
 const office = ['server/modules/intranet/cadres/form/office.test.ts']
 
-/** Long, and about processes, chance or who may ask rather than about SQL: they are not repeated on a second PostgreSQL. */
-const onlyOnce = [
+/** Long tests of processes, simulations and access. They say little about SQL, so `--integration` skips them. */
+const longTests = [
   'server/{main,postgres,station/station,test/access,test/membershipSimulation}.test.ts',
   'server/modules/*/*/{histories,protocol}.test.ts',
 ]
@@ -43,13 +46,13 @@ const smoke = [
 
 const onServer = {
   include: ['server/**/*.test.ts'],
-  exclude: [...outside, ...gates, ...office],
+  exclude: [...ignored, ...staticTests, ...office],
   globalSetup: [postgres],
   setupFiles: [clock, properties],
-  // Long enough for a machine that others use too; nothing here waits for a time.
+  experimental,
   testTimeout: 60_000,
   hookTimeout: 120_000,
-  expect: patient,
+  expect: polling,
   isolate,
   maxWorkers,
 }
@@ -59,21 +62,34 @@ const inBrowser = {
   setupFiles: [clock],
   testTimeout: 120_000,
   hookTimeout: 180_000,
-  expect: patient,
-  // A list that should be empty is printed with what it holds.
+  expect: polling,
+  // Print the whole list when it should have been empty.
   chaiConfig: { truncateThreshold: 0 },
-  // A story that failed is told once more on CI, where a machine may stand still for a moment; what is wrong fails twice.
+  // CI retries once, in case the machine stalled.
   retry: process.env['CI'] === 'true' ? 1 : 0,
   isolate,
   maxWorkers,
-  sequence: { groupOrder: 1 },
+  experimental,
 }
 
-/** `gates` and `pure` need nothing, `server` a PostgreSQL, `stories` and `pages` a PostgreSQL and a browser; each brings its own. */
+const slowest = /\/(remote-assessment|first-forms|mobile|two-zones|members-life|console|fuzz|upgrade|access|main|secrecy)\.test/
+const projectOrder = ['browser', 'browser-smoke', 'server', 'gates', 'pure']
+
+/** Starts the slowest projects and files first, so that a run does not end with one long file and an idle core. */
+class SlowestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ project, moduleId }: TestSpecification): number =>
+      projectOrder.indexOf(project.name) * 2 + (slowest.test(moduleId) ? 0 : 1)
+    return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b))
+  }
+}
+
+/** `gates` (static checks) and `pure` (unit tests) need no services. The other projects start their own PostgreSQL and browser. */
 export default defineConfig({
   test: {
+    sequence: { sequencer: SlowestFirst },
     projects: [
-      { test: { name: 'gates', include: gates, testTimeout: 60_000, isolate, maxWorkers } },
+      { test: { name: 'gates', include: staticTests, testTimeout: 60_000, isolate, maxWorkers } },
       {
         test: {
           name: 'pure',
@@ -85,24 +101,25 @@ export default defineConfig({
             'contract/**/*.test.ts',
             'web/**/*.test.{ts,tsx}',
           ],
-          exclude: [...outside, ...gates, 'web/e2e/**'],
+          exclude: [...ignored, ...staticTests, 'web/e2e/**'],
           setupFiles: [properties],
-          // Its files name each other without their endings, which Node does not follow.
+          // This package imports its files without extensions, which Node cannot resolve.
           server: { deps: { inline: ['@ldclabs/cose-ts'] } },
+          isolate,
           maxWorkers,
         },
       },
       { test: { name: 'server', ...onServer } },
-      { test: { name: 'second', ...onServer, exclude: [...onServer.exclude, ...onlyOnce] } },
+      { test: { name: 'second', ...onServer, exclude: [...onServer.exclude, ...longTests] } },
       { test: { name: 'smoke', ...onServer, include: smoke } },
       { test: { name: 'stories', include: stories, ...inBrowser } },
       { test: { name: 'browser-smoke', include: ['web/e2e/story.test.ts'], ...inBrowser } },
       // Needs Debian's `janus`, and neither database nor pages.
       { test: { name: 'janus', include: ['web/e2e/video.test.ts'], ...inBrowser, globalSetup: [], env: { ENGINE: 'janus' } } },
       { test: { name: 'office', include: office, testTimeout: 120_000 } },
-      // Both of them, on one demo.
-      { test: { name: 'browser', include: ['web/e2e/**/*.test.ts'], exclude: outside, ...inBrowser } },
-      { test: { name: 'pages', include: ['web/e2e/**/*.test.ts'], exclude: [...outside, ...stories], ...inBrowser } },
+      // `stories` and `pages` together, sharing one demo database.
+      { test: { name: 'browser', include: ['web/e2e/**/*.test.ts'], exclude: ignored, ...inBrowser } },
+      { test: { name: 'pages', include: ['web/e2e/**/*.test.ts'], exclude: [...ignored, ...stories], ...inBrowser } },
     ],
   },
 })

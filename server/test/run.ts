@@ -20,13 +20,13 @@ const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 
 interface Tally {
   passed: number
-  /** What failed, and the first lines of why. */
+  /** A summary of each failure. */
   failed: string[]
   skipped: number
 }
 
-/** What is checked without running anything: its name, the file of the program, the program's arguments. */
-const gates: [name: string, program: string, ...flags: string[]][] = [
+/** The static checks that are separate programs. */
+const staticChecks: [name: string, program: string, ...flags: string[]][] = [
   ['类型 types', 'node_modules/typescript/bin/tsc', '--noEmit', '-p', '.'],
   ['规范 lint', 'node_modules/oxlint/bin/oxlint', '--type-aware', '--deny-warnings'],
   ['格式 format', 'node_modules/oxfmt/bin/oxfmt', '--check', '.'],
@@ -56,14 +56,14 @@ const Report = z.object({
 
 type FileResults = z.output<typeof Report>['testResults']
 
-/** The projects of vitest.config.ts that each mode runs, and whether the gates run too. */
-const modes: Record<string, { projects: string[]; hasGates: boolean }> = {
-  '': { projects: ['gates', 'pure', 'server', 'browser-smoke'], hasGates: true },
-  '--all': { projects: ['gates', 'pure', 'server', 'browser'], hasGates: true },
-  '--static': { projects: ['gates'], hasGates: true },
-  '--pages': { projects: ['pages'], hasGates: false },
-  '--integration': { projects: ['second'], hasGates: false },
-  '--smoke': { projects: ['smoke'], hasGates: false },
+/** The projects of vitest.config.ts that each mode runs, and whether the static checks run too. */
+const modes: Record<string, { projects: string[]; hasStaticChecks: boolean }> = {
+  '': { projects: ['gates', 'pure', 'server', 'browser-smoke'], hasStaticChecks: true },
+  '--all': { projects: ['gates', 'pure', 'server', 'browser'], hasStaticChecks: true },
+  '--static': { projects: ['gates'], hasStaticChecks: true },
+  '--pages': { projects: ['pages'], hasStaticChecks: false },
+  '--integration': { projects: ['second'], hasStaticChecks: false },
+  '--smoke': { projects: ['smoke'], hasStaticChecks: false },
 }
 
 const args = process.argv.slice(2)
@@ -76,26 +76,26 @@ if (modeName === '') {
   process.env['SEED'] ??= '20260301'
 }
 const tally: Tally = { passed: 0, failed: [], skipped: 0 }
-// Side by side: while the tests put up their databases and pages, a processor has time for the gates.
+// In parallel: the static checks use the core that is idle while the tests set up their databases.
 const results = await Promise.all([
-  ...(mode.hasGates && filters.length === 0 ? gates.map((gate) => runGate(...gate)) : []),
+  ...(mode.hasStaticChecks && filters.length === 0 ? staticChecks.map((check) => runStaticCheck(...check)) : []),
   runTests([...filters, ...mode.projects.flatMap((name) => ['--project', name])]),
 ])
 for (const each of results) add(tally, each)
 const skipped = tally.skipped === 0 ? '' : `, ${tally.skipped} skipped`
-// Once more at the end: whoever sees only the last lines of a run sees what is wrong.
+// Repeat the failures, for readers who see only the end of the log.
 if (tally.failed.length > 0) console.log(['\n未通过 Failed:', ...tally.failed].join('\n✗ '))
 console.log(`\n${tally.passed} passed, ${tally.failed.length} failed${skipped}`)
 process.exitCode = tally.failed.length === 0 && tally.passed > 0 ? 0 : 1
 
-async function runGate(name: string, program: string, ...flags: string[]): Promise<Tally> {
+async function runStaticCheck(name: string, program: string, ...flags: string[]): Promise<Tally> {
   const began = performance.now()
   const { code, output } = await runProgram(program, flags, 'kept')
   const seconds = ((performance.now() - began) / 1000).toFixed(1)
   console.log(`${code === 0 ? '✓' : '✗'} ${name} (${seconds} s)`)
   if (code === 0) return { passed: 1, failed: [], skipped: 0 }
   console.log(output)
-  return { passed: 0, failed: [inShort(name, output)], skipped: 0 }
+  return { passed: 0, failed: [summarise(name, output)], skipped: 0 }
 }
 
 async function runTests(flags: string[]): Promise<Tally> {
@@ -112,7 +112,7 @@ async function runTests(flags: string[]): Promise<Tally> {
     printSlowest(testResults)
     const counted = countTests(testResults)
     // An error outside any test (a setup that fails, a promise nobody awaited) fails the run though every test passed.
-    return code !== 0 && counted.failed.length === 0 ? { ...counted, failed: ['an error outside any test, told above'] } : counted
+    return code !== 0 && counted.failed.length === 0 ? { ...counted, failed: ['an error outside any test, printed above'] } : counted
   } finally {
     await rm(folder, { recursive: true, force: true })
   }
@@ -128,11 +128,11 @@ function printSlowest(files: FileResults): void {
 /** A file that could not be loaded has no tests and counts as one failure. */
 function countTests(files: FileResults): Tally {
   const counted: Tally = { passed: 0, failed: [], skipped: 0 }
-  for (const { name, status: whole, message = '', assertionResults } of files) {
+  for (const { name, status: fileStatus, message = '', assertionResults } of files) {
     const path = relative(projectRoot, name)
     const failed = assertionResults.filter(({ status }) => status === 'failed')
-    counted.failed.push(...failed.map(({ fullName, failureMessages }) => inShort(`${path} ${fullName}`, failureMessages.join('\n'))))
-    if (whole === 'failed' && failed.length === 0) counted.failed.push(inShort(path, message))
+    counted.failed.push(...failed.map(({ fullName, failureMessages }) => summarise(`${path} ${fullName}`, failureMessages.join('\n'))))
+    if (fileStatus === 'failed' && failed.length === 0) counted.failed.push(summarise(path, message))
     const passed = assertionResults.filter(({ status }) => status === 'passed').length
     counted.passed += passed
     counted.skipped += assertionResults.length - passed - failed.length
@@ -140,8 +140,8 @@ function countTests(files: FileResults): Tally {
   return counted
 }
 
-/** @param why its first lines; the rest stands further above */
-function inShort(what: string, why: string): string {
+/** A failure's name and the first six lines of its message. */
+function summarise(what: string, why: string): string {
   return [what, ...why.trim().split('\n').slice(0, 6)].join('\n    ')
 }
 
