@@ -2,11 +2,11 @@
  * Whatever a phone can write down has a name and a page on which it is done again.
  * Was: a refused act was a card with “understood” on it, without its name, and what had been written was gone.
  */
-import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { operations } from '#contract'
 import zh from '../../../shared/i18n/zh/mobile.json'
 import type { Waiting } from '../../../shared/offline/exchange.ts'
+import { features } from '../../features.ts'
 import { covers, holdsWords, pageOf } from './kinds.ts'
 import { wordsIn } from './wordsIn.ts'
 
@@ -29,9 +29,8 @@ describe('an act that was refused', () => {
   test.each(kinds)('%s has a name and leads to its page', (kind) => {
     expect(zh.sync.act).toHaveProperty(kind.split('.')[1] ?? '')
     const [page = ''] = pageOf(act(kind)).replace('/o/g', '/:organisationId/:gatheringId').split('?')
-    const app = readFileSync(new URL('../../Mobile.tsx', import.meta.url), 'utf8')
-    const suffix = page.replace('/meetings/:organisationId/:gatheringId', '')
-    const isPage = app.includes(`path="${page}"`) || app.includes(`'${suffix}':`) || page.startsWith('/floating')
+    const paths = features.flatMap(({ pages }) => pages.map(({ path }) => path.replace(/\?$/, '')))
+    const isPage = paths.some((path) => (path.endsWith('/*') ? page.startsWith(path.slice(0, -2)) : path === page))
     expect(isPage, page).toBe(true)
   })
 
